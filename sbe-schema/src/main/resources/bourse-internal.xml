@@ -325,8 +325,8 @@
       <validValue name="TRADE">1</validValue>
       <validValue name="FUNDING">2</validValue>
       <validValue name="LIQUIDATION" description="A fill of a liquidation order; the fee goes to the insurance fund">3</validValue>
-      <validValue name="TAKEOVER" description="Lots of a liquidated position have changed hands at the bankruptcy price">4</validValue>
-      <validValue name="DELEVERAGING" description="Lots were closed against somebody else's bankrupt position">5</validValue>
+      <validValue name="TAKEOVER" description="Lots of a liquidated position have changed hands outside the book">4</validValue>
+      <validValue name="DELEVERAGING" description="Lots were closed against somebody else's liquidated position">5</validValue>
       <validValue name="SETTLEMENT" description="The market was delisted">6</validValue>
       <validValue name="INSURANCE" description="A payment of or to an insurance fund, or lots that it has taken">7</validValue>
       <validValue name="ISOLATED_MARGIN">8</validValue>
@@ -348,6 +348,17 @@
       <type name="maintenancePpms" primitiveType="int32" length="16"/>
       <type name="bracketCount" primitiveType="int32"/>
     </composite>
+    <composite name="perpetualSafeguards" description="The terms that protect the customers of a perpetual">
+      <type name="values" primitiveType="int64" length="8" description="In the order of io.bourse.derivatives.Safeguard"/>
+      <type name="keyIds" primitiveType="int64" length="8" description="By index source: the only key that may report it; 0 for any"/>
+    </composite>
+    <enum name="PerpetualAction" encodingType="uint8">
+      <validValue name="ALLOW_OPENING">0</validValue>
+      <validValue name="REDUCE_ONLY">1</validValue>
+      <validValue name="SCHEDULE_DELISTING" description="The subject is its time, or 0 to withdraw it. The value is its price, or 0 for the mean index">2</validValue>
+      <validValue name="SHARE_DEFICIT">3</validValue>
+      <validValue name="LIMIT_CUSTOMER" description="The subject is an account. The value is the largest notional of its family, or 0 for any">4</validValue>
+    </enum>
     <composite name="perpetualState" description="The prices and the risk of a perpetual. The premium and the rates are multiples of 10^-8">
       <type name="markTicks" primitiveType="int64"/>
       <type name="indexTicks" primitiveType="int64"/>
@@ -1362,6 +1373,34 @@
     <field name="subjectId" id="4" type="int32" description="The asset of a transfer, and otherwise the instrument"/>
     <field name="action" id="5" type="MarginAction"/>
   </sbe:message>
+  <sbe:message name="ListPerpetualWithSafeguards" id="79" description="ListPerpetual with chosen safeguards">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="definition" id="2" type="definitionBlock"/>
+    <field name="terms" id="3" type="perpetualTerms"/>
+    <field name="safeguards" id="4" type="perpetualSafeguards"/>
+  </sbe:message>
+  <sbe:message name="ChangePerpetualTerms" id="89" description="Replaces the terms and the safeguards of a perpetual at a time; for the operator">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="terms" id="2" type="perpetualTerms"/>
+    <field name="safeguards" id="3" type="perpetualSafeguards"/>
+    <field name="effectiveNs" id="4" type="int64"/>
+    <field name="instrumentId" id="5" type="int32"/>
+  </sbe:message>
+  <sbe:message name="ControlPerpetual" id="90" description="Restricts or ends a perpetual; for the operator">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="subject" id="2" type="int64"/>
+    <field name="value" id="3" type="int64"/>
+    <field name="instrumentId" id="4" type="int32"/>
+    <field name="action" id="5" type="PerpetualAction"/>
+  </sbe:message>
+  <sbe:message name="ObserveIndexWithKey" id="91" description="ObserveIndex with the id of the feeder's key">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="priceTicks" id="2" type="int64"/>
+    <field name="timeNs" id="3" type="int64"/>
+    <field name="keyId" id="4" type="int64"/>
+    <field name="instrumentId" id="5" type="int32"/>
+    <field name="source" id="6" type="int32"/>
+  </sbe:message>
   <sbe:message name="QueryPositions" id="82" description="Asks for the futures wallets and positions of the account">
     <field name="header" id="1" type="commandHeader"/>
     <field name="withQuantiles" id="2" type="uint8"/>
@@ -1412,6 +1451,17 @@
       <field name="timeNs" id="8" type="int64"/>
     </group>
   </sbe:message>
+  <sbe:message name="PerpetualControls" id="92" description="Follows each PerpetualReply under the rules of 0.11 and later. What does not apply is 0">
+    <field name="safeguards" id="1" type="perpetualSafeguards"/>
+    <field name="announcedTerms" id="2" type="perpetualTerms"/>
+    <field name="announcedSafeguards" id="3" type="perpetualSafeguards"/>
+    <field name="effectiveNs" id="4" type="int64"/>
+    <field name="reopenedNs" id="5" type="int64"/>
+    <field name="delistingNs" id="6" type="int64"/>
+    <field name="settlementTicks" id="7" type="int64"/>
+    <field name="isReduceOnly" id="8" type="uint8"/>
+    <field name="sharesDeficit" id="9" type="uint8"/>
+  </sbe:message>
   <sbe:message name="AtRiskReply" id="87">
     <field name="correlationId" id="1" type="int64"/>
     <field name="totalCount" id="2" type="int32"/>
@@ -1444,7 +1494,7 @@
     <field name="isIsolated" id="18" type="uint8"/>
     <field name="cause" id="19" type="PositionCause"/>
   </sbe:message>
-  <sbe:message name="MarkSet" id="138" description="The state of a perpetual, once a second and at its delisting">
+  <sbe:message name="MarkSet" id="138" description="The state of a perpetual, once a second and at its delisting. Under the rules of 0.11 and later, the block ends with an int64 for each of the 8 index sources: its price, or 0 if it is not fresh">
     <field name="header" id="1" type="eventHeader"/>
     <field name="state" id="2" type="perpetualState"/>
   </sbe:message>

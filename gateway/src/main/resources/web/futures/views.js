@@ -53,13 +53,15 @@ export function ticketFlags() {
   return [flag('reduceOnly', t.reduceOnly), kind().hasStop ? flag('triggerOnMark', t.triggerOnMark) : nothing];
 }
 
-/** A market order needs the margin of the end of its price range. */
+/** A market order is margined at the prices of its fills, which the page expects within this part of the mark price. */
+const EXPECTED_SLIPPAGE = 0.003;
+
 function entry() {
   const { ticket } = state;
   const market = ownMarket();
   const isBuy = ticket.side === 'BUY';
   const mark = kind().hasStop && Number(ticket.stop) || Number(chosen()?.mark_price);
-  const price = kind().hasPrice ? Number(ticket.price) || mark : mark * (1 + (isBuy ? 1 : -1) * market.price_range_bps / 1e4);
+  const price = kind().hasPrice ? Number(ticket.price) || mark : mark * (1 + (isBuy ? 1 : -1) * EXPECTED_SLIPPAGE);
   return { isBuy, price, mark, leverage: positionOf(market.symbol).leverage, feePpm: market.taker_fee_ppm };
 }
 

@@ -109,11 +109,17 @@ public final class Accounts {
      * ids continue above all that were ever given.
      */
     public void onRestored(final CommandHeader header, final Row.Restore restore) {
+        onRestored(header, restore, () -> { });
+    }
+
+    /** The same with what other modules do about a restore, in the same command. */
+    public void onRestored(final CommandHeader header, final Row.Restore restore, final Runnable others) {
         engine.accounts().compose(header, funds -> {
             begin();
             register.onRestored(restore);
             networks.onRestored();
             funds.skipIds(restore.skippedId());
+            others.run();
             return null;
         });
     }

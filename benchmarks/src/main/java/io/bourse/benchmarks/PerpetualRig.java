@@ -2,6 +2,8 @@ package io.bourse.benchmarks;
 
 import io.bourse.derivatives.PerpetualListener;
 import io.bourse.derivatives.Perpetuals;
+import io.bourse.derivatives.Safeguard;
+import io.bourse.derivatives.Safeguards;
 import io.bourse.derivatives.Terms;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
@@ -40,7 +42,7 @@ final class PerpetualRig implements EngineListener, PerpetualListener {
     PerpetualRig(final int accountCount, final long fundLots) {
         bare.openAccounts(accountCount, 2 * RICH);
         engine.markets().defineInstrument(bare.next(0), definition("B_Q"));
-        perpetuals.list(bare.next(0), definition("B_Q-PERP"), new Terms(term -> switch (term) {
+        final Terms terms = new Terms(term -> switch (term) {
             case NOTIONAL_MAX -> LOTS_MAX * PRICE;
             case OPEN_INTEREST_MAX_LOTS -> LOTS_MAX;
             case FUND_MAX_LOTS -> fundLots;
@@ -48,7 +50,10 @@ final class PerpetualRig implements EngineListener, PerpetualListener {
             case RESUME_MS, MARK_CLAMP_BASIS_POINTS -> 0;
             case LIQUIDATION_FEE_PPM -> 5_000;
             default -> 1;
-        }, source -> 1, List.of(new Terms.Bracket(0, 50, 10_000), new Terms.Bracket(100 * PRICE, 20, 20_000))));
+        }, source -> 1, List.of(new Terms.Bracket(0, 50, 10_000), new Terms.Bracket(100 * PRICE, 20, 20_000)));
+        // One source reports the crashes.
+        perpetuals.list(bare.next(0), definition("B_Q-PERP"), terms, Safeguards.standard(terms)
+            .with(Safeguard.INDEX_JUMP_BASIS_POINTS, 0));
         mark(PRICE);
     }
 

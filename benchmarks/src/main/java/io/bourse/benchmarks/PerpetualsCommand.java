@@ -32,6 +32,8 @@ final class PerpetualsCommand implements Runnable {
     private static final int LIQUIDATED = 10_000;
     /** Of a million accounts, one is the clearing account. */
     private static final int MANY_POSITIONS = 999_998;
+    /** The fund and deleveraging wait five seconds for the book. */
+    private static final int CRASH_SECONDS = 6;
     private static final long CRASH_PRICE = PRICE * 955 / 1_000;
 
     @Override
@@ -102,9 +104,12 @@ final class PerpetualsCommand implements Runnable {
         final PerpetualRig rig = open(new PerpetualRig(POSITIONS, LIQUIDATED / 3), POSITIONS);
         IntStream.rangeClosed(1, LIQUIDATED / 3).forEach(i -> rig.order(2L * i, PERPETUAL, 1, CRASH_PRICE, TimeInForce.GTC));
         System.gc();
-        long longest = time(() -> rig.mark(CRASH_PRICE));
-        while (rig.hasDueWork()) {
-            longest = Math.max(longest, time(rig::timer));
+        long longest = 0;
+        for (int second = 0; second < CRASH_SECONDS; second++) {
+            longest = Math.max(longest, time(() -> rig.mark(CRASH_PRICE)));
+            while (rig.hasDueWork()) {
+                longest = Math.max(longest, time(rig::timer));
+            }
         }
         if (!LongStream.range(0, LIQUIDATED).allMatch(i -> rig.isFlat(10 * i + 1))) {
             throw new BenchException("the crash has not liquidated " + LIQUIDATED + " positions");

@@ -26,7 +26,11 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     /** Version of the hashes that members compare. */
     public static final int HASH_VERSION = StateAudit.HASH_VERSION;
     /** Correlation id of the timer event that a restore appends to the log. Those of real timers are log positions. */
-    public static final long RESTORED = -2;
+    public static final long RESTORED = -3;
+    /**
+     * The same from release 0.10 or earlier, which left perpetuals open. The rule level is that of the backup, so it cannot tell.
+     */
+    static final long RESTORED_WITHOUT_HALT = -2;
 
     private static final long RECORDING_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Interval between requests for a snapshot that is due, in ns. A request fails if the leader is not ready. */

@@ -190,12 +190,13 @@ final class IngressAdapter {
         header.clientSessionId = 0;
         header.commandTemplateId = 0;
         events.begin(logPosition);
-        if (correlationId == ExchangeService.RESTORED) {
+        if (correlationId == ExchangeService.RESTORED || correlationId == ExchangeService.RESTORED_WITHOUT_HALT) {
             final long lastEventSequence = events.eventSequence();
             final long skippedId = RestoreGap.lastId(Math.max(timestampNs, engine.timestampNs()));
             events.skipThrough(skippedId);
             principalMessages.onRestored();
-            accounts.onRestored(header, new Row.Restore(skippedId, lastEventSequence));
+            accounts.onRestored(header, new Row.Restore(skippedId, lastEventSequence),
+                correlationId == ExchangeService.RESTORED ? perpetuals::onRestored : () -> { });
         } else {
             engine.onTimer(header);
         }

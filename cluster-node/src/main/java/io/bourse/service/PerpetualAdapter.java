@@ -1,17 +1,25 @@
 package io.bourse.service;
 
+import io.bourse.derivatives.Announcement;
 import io.bourse.derivatives.Perpetuals;
+import io.bourse.derivatives.Safeguards;
 import io.bourse.derivatives.Terms;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.InstrumentDefinition;
 import io.bourse.schema.ChangeMarginDecoder;
+import io.bourse.schema.ChangePerpetualTermsDecoder;
+import io.bourse.schema.ControlPerpetualDecoder;
 import io.bourse.schema.DefineInstrumentDecoder;
 import io.bourse.schema.Id128Decoder;
 import io.bourse.schema.ListPerpetualDecoder;
+import io.bourse.schema.ListPerpetualWithSafeguardsDecoder;
 import io.bourse.schema.MarginAction;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.ObserveIndexDecoder;
+import io.bourse.schema.ObserveIndexWithKeyDecoder;
 import io.bourse.schema.PayFundDecoder;
+import io.bourse.schema.PerpetualSafeguardsDecoder;
 import io.bourse.schema.PerpetualTermsDecoder;
 import io.bourse.schema.SetPerpetualTermsDecoder;
 import org.agrona.DirectBuffer;
@@ -41,11 +49,25 @@ final class PerpetualAdapter {
             }
             case ListPerpetualDecoder.TEMPLATE_ID -> {
                 final ListPerpetualDecoder it = new ListPerpetualDecoder().wrapAndApplyHeader(message, 0, messageHeader);
-                final DefineInstrumentDecoder definition = new DefineInstrumentDecoder().wrap(message,
-                    it.offset() + ListPerpetualDecoder.definitionEncodingOffset(), ListPerpetualDecoder.definitionLength(),
-                    DefineInstrumentDecoder.referenceWindowMsSinceVersion());
-                perpetuals.list(header, AccountCommandAdapter.definition(definition), terms(it.terms()));
+                perpetuals.list(header, definition(message, it.offset() + ListPerpetualDecoder.definitionEncodingOffset()),
+                    terms(it.terms()));
             }
+            case ListPerpetualWithSafeguardsDecoder.TEMPLATE_ID -> {
+                final var it = new ListPerpetualWithSafeguardsDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                final int offset = it.offset() + ListPerpetualWithSafeguardsDecoder.definitionEncodingOffset();
+                perpetuals.list(header, definition(message, offset), terms(it.terms()), safeguards(it.safeguards()));
+            }
+            case ChangePerpetualTermsDecoder.TEMPLATE_ID -> {
+                final var it = new ChangePerpetualTermsDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                perpetuals.changeTerms(header, it.instrumentId(),
+                    new Announcement(terms(it.terms()), safeguards(it.safeguards()), it.effectiveNs()));
+            }
+            case ObserveIndexWithKeyDecoder.TEMPLATE_ID -> {
+                final var it = new ObserveIndexWithKeyDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                perpetuals.observe(header, it.instrumentId(), it.source(), it.keyId(), it.priceTicks(), it.timeNs());
+            }
+            case ControlPerpetualDecoder.TEMPLATE_ID ->
+                control(header, new ControlPerpetualDecoder().wrapAndApplyHeader(message, 0, messageHeader));
             case SetPerpetualTermsDecoder.TEMPLATE_ID -> {
                 final SetPerpetualTermsDecoder it = new SetPerpetualTermsDecoder().wrapAndApplyHeader(message, 0, messageHeader);
                 perpetuals.setTerms(header, it.instrumentId(), terms(it.terms()));
@@ -75,6 +97,26 @@ final class PerpetualAdapter {
             }
             default -> engine.rejectMalformed(header);
         }
+    }
+
+    private void control(final CommandHeader header, final ControlPerpetualDecoder it) {
+        switch (it.action()) {
+            case ALLOW_OPENING -> perpetuals.setReduceOnly(header, it.instrumentId(), false);
+            case REDUCE_ONLY -> perpetuals.setReduceOnly(header, it.instrumentId(), true);
+            case SCHEDULE_DELISTING -> perpetuals.scheduleDelisting(header, it.instrumentId(), it.subject(), it.value());
+            case SHARE_DEFICIT -> perpetuals.shareDeficit(header, it.instrumentId());
+            case LIMIT_CUSTOMER -> perpetuals.limitCustomer(header, it.instrumentId(), it.subject(), it.value());
+            default -> engine.rejectMalformed(header);
+        }
+    }
+
+    private static InstrumentDefinition definition(final DirectBuffer message, final int offset) {
+        return AccountCommandAdapter.definition(new DefineInstrumentDecoder().wrap(message, offset,
+            ListPerpetualDecoder.definitionLength(), DefineInstrumentDecoder.referenceWindowMsSinceVersion()));
+    }
+
+    private static Safeguards safeguards(final PerpetualSafeguardsDecoder it) {
+        return new Safeguards(safeguard -> it.values(safeguard.ordinal()), it::keyIds);
     }
 
     /** An impossible number of brackets becomes none, which the command rejects. */

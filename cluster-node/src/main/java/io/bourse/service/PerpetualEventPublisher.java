@@ -8,6 +8,7 @@ import io.bourse.schema.MarkSetEncoder;
 import io.bourse.schema.PerpetualStateEncoder;
 import io.bourse.schema.PositionCause;
 import io.bourse.schema.PositionChangedEncoder;
+import io.bourse.wire.SourceTail;
 
 /** Encodes the events of perpetuals. */
 final class PerpetualEventPublisher implements PerpetualListener {
@@ -35,6 +36,7 @@ final class PerpetualEventPublisher implements PerpetualListener {
     public void onMark(final MarketView market) {
         frames.head(mark.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         encode(market, mark.state());
+        SourceTail.append(mark.buffer(), market.sourcesTicks());
         frames.publish();
     }
 

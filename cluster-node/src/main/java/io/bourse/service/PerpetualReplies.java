@@ -3,6 +3,8 @@ package io.bourse.service;
 import io.aeron.cluster.service.ClientSession;
 import io.bourse.derivatives.MarketView;
 import io.bourse.derivatives.PerpetualViews;
+import io.bourse.derivatives.Safeguard;
+import io.bourse.derivatives.Safeguards;
 import io.bourse.derivatives.Term;
 import io.bourse.derivatives.Terms;
 import io.bourse.derivatives.WalletView;
@@ -10,9 +12,12 @@ import io.bourse.engine.Account;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
 import io.bourse.schema.AtRiskReplyEncoder;
+import io.bourse.schema.ControlPerpetualDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.PerpetualControlsEncoder;
 import io.bourse.schema.PerpetualReplyEncoder;
+import io.bourse.schema.PerpetualSafeguardsEncoder;
 import io.bourse.schema.PerpetualTermsEncoder;
 import io.bourse.schema.PositionsReplyEncoder;
 import io.bourse.schema.QueryPerpetualDecoder;
@@ -78,7 +83,9 @@ final class PerpetualReplies {
         } else {
             encode(market, reply.timestampNs(engine.timestampNs()));
         }
-        egress.send(session, buffer, reply.limit());
+        final boolean hasControls = SchemaVersions.exists(ControlPerpetualDecoder.TEMPLATE_ID, engine.ruleLevel());
+        final int length = hasControls ? appendControls(market, reply.limit()) : reply.limit();
+        egress.send(session, buffer, length);
     }
 
     void atRisk(final ClientSession session, final CommandHeader header) {
@@ -94,9 +101,46 @@ final class PerpetualReplies {
     }
 
     private void encode(final MarketView market, final PerpetualReplyEncoder reply) {
-        final Terms terms = market.terms();
-        final PerpetualTermsEncoder encoded = reply.defaultLeverage(terms.defaultLeverage()).terms()
-            .bracketCount(terms.bracketCount());
+        encode(market.terms(), reply.defaultLeverage(market.terms().defaultLeverage()).terms());
+        PerpetualEventPublisher.encode(market, reply.state());
+        final PerpetualReplyEncoder.SourcesEncoder sources = reply.sourcesCount(Terms.SOURCES_MAX);
+        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
+            final PerpetualViews.Observation it = views.observation(market.instrumentId(), source);
+            sources.next().priceTicks(it.priceTicks()).timeNs(it.timeNs());
+        }
+    }
+
+    /** Returns the end of the message. */
+    private int appendControls(final MarketView market, final int offset) {
+        final PerpetualControlsEncoder encoded = new PerpetualControlsEncoder().wrapAndApplyHeader(buffer, offset, replyHeader);
+        buffer.setMemory(encoded.offset(), PerpetualControlsEncoder.BLOCK_LENGTH, (byte) 0);
+        if (market == null) {
+            return encoded.limit();
+        }
+        final MarketView.Controls it = market.controls();
+        encode(it.safeguards(), encoded.safeguards());
+        encoded.reopenedNs(it.reopenedNs()).delistingNs(it.delistingNs()).settlementTicks(it.settlementTicks())
+            .isReduceOnly(PerpetualEventPublisher.flag(it.isReduceOnly()))
+            .sharesDeficit(PerpetualEventPublisher.flag(it.sharesDeficit()));
+        if (it.announced() != null) {
+            encode(it.announced().terms(), encoded.announcedTerms());
+            encode(it.announced().safeguards(), encoded.announcedSafeguards());
+            encoded.effectiveNs(it.announced().effectiveNs());
+        }
+        return encoded.limit();
+    }
+
+    private static void encode(final Safeguards safeguards, final PerpetualSafeguardsEncoder encoded) {
+        for (final Safeguard safeguard : Safeguard.values()) {
+            encoded.values(safeguard.ordinal(), safeguards.get(safeguard));
+        }
+        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
+            encoded.keyIds(source, safeguards.keyId(source));
+        }
+    }
+
+    private static void encode(final Terms terms, final PerpetualTermsEncoder encoded) {
+        encoded.bracketCount(terms.bracketCount());
         for (final Term term : Term.values()) {
             encoded.values(term.ordinal(), terms.get(term));
         }
@@ -104,12 +148,8 @@ final class PerpetualReplies {
             final Terms.Bracket it = terms.bracket(i);
             encoded.floors(i, it.floor()).leverages(i, it.leverageMax()).maintenancePpms(i, it.maintenancePpm());
         }
-        PerpetualEventPublisher.encode(market, reply.state());
-        final PerpetualReplyEncoder.SourcesEncoder sources = reply.sourcesCount(Terms.SOURCES_MAX);
         for (int source = 0; source < Terms.SOURCES_MAX; source++) {
-            final PerpetualViews.Observation it = views.observation(market.instrumentId(), source);
             encoded.weights(source, terms.weight(source));
-            sources.next().priceTicks(it.priceTicks()).timeNs(it.timeNs());
         }
     }
 }

@@ -14,6 +14,8 @@ import io.bourse.schema.CancelUnfilledOrderDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
 import io.bourse.schema.ChangeMarginDecoder;
 import io.bourse.schema.ChangeMaxPriceDecoder;
+import io.bourse.schema.ChangePerpetualTermsDecoder;
+import io.bourse.schema.ControlPerpetualDecoder;
 import io.bourse.schema.CreateAccountDecoder;
 import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
@@ -24,10 +26,12 @@ import io.bourse.schema.EndSessionDecoder;
 import io.bourse.schema.FinishWithdrawalDecoder;
 import io.bourse.schema.GatewayLogonDecoder;
 import io.bourse.schema.ListPerpetualDecoder;
+import io.bourse.schema.ListPerpetualWithSafeguardsDecoder;
 import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.ObserveIndexDecoder;
+import io.bourse.schema.ObserveIndexWithKeyDecoder;
 import io.bourse.schema.OpenSessionDecoder;
 import io.bourse.schema.PayFundDecoder;
 import io.bourse.schema.QueryAccountsDecoder;
@@ -111,7 +115,9 @@ final class SchemaVersions {
         return switch (level) {
             case V0_8 -> templateId <= QueryStateHashDecoder.TEMPLATE_ID;
             case V0_9 -> templateId <= AmendAndRenameOrderDecoder.TEMPLATE_ID;
-            case V0_10, V0_11 -> true;
+            case V0_10 -> templateId <= QueryAtRiskDecoder.TEMPLATE_ID &&
+                templateId != ListPerpetualWithSafeguardsDecoder.TEMPLATE_ID;
+            case V0_11 -> true;
         };
     }
 
@@ -157,6 +163,10 @@ final class SchemaVersions {
             case ListPerpetualDecoder.TEMPLATE_ID -> ListPerpetualDecoder.BLOCK_LENGTH;
             case SetPerpetualTermsDecoder.TEMPLATE_ID -> SetPerpetualTermsDecoder.BLOCK_LENGTH;
             case ObserveIndexDecoder.TEMPLATE_ID -> ObserveIndexDecoder.BLOCK_LENGTH;
+            case ListPerpetualWithSafeguardsDecoder.TEMPLATE_ID -> ListPerpetualWithSafeguardsDecoder.BLOCK_LENGTH;
+            case ChangePerpetualTermsDecoder.TEMPLATE_ID -> ChangePerpetualTermsDecoder.BLOCK_LENGTH;
+            case ControlPerpetualDecoder.TEMPLATE_ID -> ControlPerpetualDecoder.BLOCK_LENGTH;
+            case ObserveIndexWithKeyDecoder.TEMPLATE_ID -> ObserveIndexWithKeyDecoder.BLOCK_LENGTH;
             case PayFundDecoder.TEMPLATE_ID -> PayFundDecoder.BLOCK_LENGTH;
             case ChangeMarginDecoder.TEMPLATE_ID -> ChangeMarginDecoder.BLOCK_LENGTH;
             case QueryPositionsDecoder.TEMPLATE_ID -> QueryPositionsDecoder.BLOCK_LENGTH;

@@ -40,6 +40,7 @@ class SchemaBadInputTest {
     private static final int MESSAGES_PER_RUN = 400;
     private static final int TEMPLATES = 300;
     private static final long ID = PackedAscii.pack("id", 0);
+    private static final String SAFEGUARDS = " safeguards.values0=50 safeguards.values5=1000";
     private static final String TERMS = " terms.values0=1000000 terms.values1=1000 terms.values3=1 terms.values5=8 " +
         "terms.values6=1 terms.values9=1 terms.values10=1 terms.weights0=1 terms.bracketCount=1 terms.leverages0=20 " +
         "terms.maintenancePpms0=20000";
@@ -149,6 +150,10 @@ class SchemaBadInputTest {
         perpetual("B-PERP"), "SetPerpetualTerms instrumentId=6" + TERMS, "ObserveIndex instrumentId=6 priceTicks=9 timeNs=900",
         "PayFund instrumentId=6 otherAccountId=1 amount=5 idempotencyId.low=82", "QueryPositions account=1", "QueryAtRisk",
         "ChangeMargin account=1 subjectId=2 value=5 idempotencyId.low=83", "ChangeMargin account=1 subjectId=6 value=5 action=1",
+        perpetual("B-PERP").replace("ListPerpetual", "ListPerpetualWithSafeguards") + SAFEGUARDS,
+        "ChangePerpetualTerms instrumentId=6" + TERMS + SAFEGUARDS, "ObserveIndexWithKey instrumentId=6 priceTicks=9 timeNs=900",
+        "ControlPerpetual instrumentId=6 action=2 subject=9000000000 value=9",
+        "ControlPerpetual instrumentId=6 action=4 subject=1 value=9",
         "QueryPerpetual instrumentId=6",
         "QueryPriceCheck instrumentId=1 priceTicks=100",
         "QueryExchangeKind",

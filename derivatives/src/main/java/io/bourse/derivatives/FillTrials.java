@@ -98,7 +98,7 @@ final class FillTrials {
     }
 
     private CloseReason enlarge(final Position position, final long lots, final long priceTicks, final long fee) {
-        final boolean carriesLoss = wouldCarryLoss(position, lots, priceTicks);
+        final boolean carriesLoss = wouldCarryLoss(position, lots, priceTicks) || position.margin.isDistressed();
         Fills.apply(position, lots, priceTicks, fee, false);
         if (position.margin.equity() < position.margin.maintenance()) {
             return CloseReason.INSUFFICIENT_MARGIN;

@@ -252,7 +252,7 @@ final class NaiveBooks {
             money[a][pocket] += net - back;
             money[a][CROSS] += back;
         }
-        final boolean carriesLoss = k > 0 && money[a][pocket] < 0;
+        final boolean carriesLoss = k > 0 && money[a][pocket] < 0 || troubles[a][pocket] != null;
         if (opened != 0) {
             final long value = Math.abs(opened) * (opened < 0 ? Math.max(price, m.mark) : price) * m.unit;
             final long in = moves ? Math.ceilDiv(value, leverage[a][m.id]) + openLoss(m, opened, price) + fee : 0;

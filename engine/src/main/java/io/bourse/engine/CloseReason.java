@@ -53,11 +53,11 @@ public enum CloseReason {
     REDUCE_ONLY(23),
     /** The account lacked the margin for a fill, or for a stop when it was triggered. */
     INSUFFICIENT_MARGIN(24),
-    /** The order would have exceeded its leverage bracket or the market's cap on open interest. */
+    /** The order would have exceeded its leverage bracket or a cap, or enlarged a position in a restricted market. */
     POSITION_LIMIT(25),
     /** The account was liquidated or deleveraged. */
     LIQUIDATION(26),
-    /** A stop that could enlarge a position was triggered while the index price was stale. */
+    /** An order that could enlarge a position was triggered or hit while the index price was stale. */
     STALE_INDEX(27);
 
     private static final CloseReason[] BY_CODE = new CloseReason[28];

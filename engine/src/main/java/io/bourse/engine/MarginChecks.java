@@ -84,7 +84,10 @@ final class MarginChecks {
     /** The limit of such a stop, on the price step. It stays clear of prices at which the stop would expire. */
     static long protectiveLimit(final Order order, final long limitTicks) {
         final Instrument instrument = order.instrument;
-        final long ticks = PriceBand.onStep(instrument, order.side, instrument.margining.affordableTicks(order, limitTicks));
+        final long endTicks = PriceBand.rangeEnd(instrument, order.side, instrument.reference.ticks());
+        final boolean leavesBlock = order.account.isBlocked() && !UnexpiredOrders.isWithin(limitTicks, order.side, endTicks);
+        final long affordableTicks = instrument.margining.affordableTicks(order, leavesBlock ? endTicks : limitTicks);
+        final long ticks = PriceBand.onStep(instrument, order.side, affordableTicks);
         return Math.clamp(ticks, instrument.priceStepTicks, PriceBand.onStep(instrument, Side.BUY, instrument.maxPriceTicks));
     }
 

@@ -143,7 +143,7 @@ public enum RejectReason {
     NO_ISOLATED_POSITION(85),
     /** The time of the observation is in the future, or not later than that of the previous one. */
     INVALID_PRICE_TIME(86),
-    /** An insurance fund of this asset has a deficit. Transfers out wait until the operator has covered it. */
+    /** A loss in this asset is not covered yet. Transfers out wait for its liquidation or for the operator. */
     FUND_IN_DEFICIT(87),
     /** An account can have positions or orders in 32 perpetuals, and settings in 64. */
     TOO_MANY_POSITIONS(88),

@@ -60,6 +60,8 @@ import io.bourse.gateway.v1.OrdersResource;
 import io.bourse.gateway.v1.OverviewResource;
 import io.bourse.gateway.v1.PasskeyResource;
 import io.bourse.gateway.v1.PerpetualAdminResource;
+import io.bourse.gateway.v1.PerpetualControlResource;
+import io.bourse.gateway.v1.PerpetualRiskResource;
 import io.bourse.gateway.v1.PresentCredentials;
 import io.bourse.gateway.v1.ProposalResource;
 import io.bourse.gateway.v1.QuoteResource;
@@ -267,6 +269,8 @@ public final class Wiring {
             new AdminResource(cluster, catalogue, registry).routes(),
             new FuturesResource(catalogue, futures, history, readYourWrites).routes(),
             new PerpetualAdminResource(cluster, catalogue, futures, registry, users, overview).routes(),
+            new PerpetualControlResource(cluster, futures, registry, users).routes(),
+            new PerpetualRiskResource(catalogue, futures, history, readYourWrites).routes(),
             new LimitResource(cluster).routes(),
             new AdminUserResource(cluster, registry, users, history, authenticator, security).routes(),
             new WalletCareResource(registry).routes(),

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,12 +55,7 @@ final class PerpetualsTest {
         exchange = TestExchange.start();
         exchange.defineAssets("Q");
         gateway = exchange.gateway(2, "--binary-port", "0", "--fix-port", "0");
-        final Users.NewKey key = exchange.withUsers(users -> {
-            final UUID id = UUID.randomUUID();
-            users.create(id, null, null, Users.Role.OPERATOR);
-            return users.apiKeys().createKey(id, new Users.KeyTerms("feeder", EnumSet.of(Users.Scope.INDEX), null), null);
-        });
-        feeder = exchange.operator().signedBy(key.apiKey(), key.apiSecret());
+        feeder = newFeeder();
     }
 
     @AfterAll
@@ -205,6 +201,111 @@ final class PerpetualsTest {
         }
         post(user.at("http://127.0.0.1:" + gateway.port()), "futures/transfer?asset=Q&amount=1&idempotency_key=late")
             .refused(429);
+    }
+
+    @Test
+    void shouldReportAStopThatRestsAndFollowsTheMark(@TempDir final Path folder) throws Exception {
+        ok(order(user, "side=BUY&price=1000&quantity=4"));
+        ok(order(maker, "side=BUY&price=930&quantity=4"));
+        try (FixClient fix = FixClient.withDictionary(gateway.fixPort(), user, folder)) {
+            fix.send("D", "11=c 55=" + market + " 54=2 40=3 99=990 20100=Y 20101=Y");
+            final String id = fix.await("11=c 150=0").getString(37);
+            moveIndex(989);
+            fix.await("11=c 44=940 151=4");
+            assertEquals("940 4", values(get(user, "order?order_id=" + id), "price", "quantity"));
+            moveIndex(970);
+            fix.await("11=c 39=2 32=4 31=930");
+            assertEquals("922 4", values(get(user, "order?order_id=" + id), "price", "executed_quantity"));
+        }
+    }
+
+    @Test
+    void shouldBindASourceToAKeyAndKeepItsHistory() throws Exception {
+        final RestClient other = newFeeder();
+        assertEquals("INVALID_SETTING", admin("terms?source_keys=" + user.apiKey()).text("code"));
+        ok(admin("terms?source_keys=" + feeder.apiKey()));
+        ok(admin("terms?resume_ms=0"));
+        report(other, 990).refused(403);
+        ok(report(feeder, 3));
+        TestExchange.await(() -> "3".equals(values(get(exchange.operator(), "admin/perpetuals/" + market + "/sources?source=1"),
+            "low")));
+        assertEquals("1000", values(perpetual(), "index_price"));
+        assertTrue(values(perpetual(), "source_keys").startsWith("id:"));
+    }
+
+    @Test
+    void shouldPredictTheLossOfAMove() throws Exception {
+        ok(admin("terms?index_jump_bps=0"));
+        ok(admin("fund?amount=700&idempotency_key=1&other_user_id=" + maker.userId()));
+        ok(order(user, "side=BUY&price=1000&quantity=10"));
+        assertEquals("0 0 0 0", stress("move_percent=-5"));
+        assertEquals("1 0 0 0", stress("move_percent=-6"));
+        assertEquals("1 0 0 0", stress("brackets=0:5:110000"));
+        assertEquals("1 1 700 300", stress("move_percent=-20"));
+        assertEquals("1 1 500 0", stress("move_percent=-15"));
+        exchange.operator().get("/api/v1/admin/perpetuals/stress?move_percent=-100").refused(400);
+        moveIndex(850);
+        TestExchange.await(() -> "200".equals(values(perpetual(), "fund_equity")));
+        assertEquals("0 0 170 0", stress("move_percent=-2"));
+    }
+
+    @Test
+    void shouldBoundOnlyAggressiveLimitsByTheProposedBand() {
+        assertEquals("PRICE_OUTSIDE_BAND", order(user, "side=BUY&price=1101&quantity=1").text("code"));
+        assertEquals("NOTIONAL_BELOW_MINIMUM", order(user, "side=BUY&price=4&quantity=1").text("code"));
+        ok(order(user, "side=SELL&price=2000&quantity=1"));
+    }
+
+    @Test
+    void shouldAskForConsentToWhatCanMoveMoney() throws Exception {
+        final RestClient second = exchange.newOperator(exchange.port());
+        final long laterMs = System.currentTimeMillis() + 3_600_000;
+        ok(order(user, "side=BUY&price=1000&quantity=10"));
+        ok(order(maker, "side=BUY&price=1000&quantity=4"));
+        final Consumer<String> agreed = request -> {
+            final String target = "admin/" + request.replace("*", market);
+            assertEquals("APPROVAL_NEEDED", post(exchange.operator(), target).text("code"), target);
+            ok(post(second, target));
+        };
+        ok(post(second, "admin/controls?is_strict=true"));
+        try {
+            Stream.of("markets/*/rules?price_range_bps=1", "perpetuals/*/close-position?customer_id=" + user.userId(),
+                "perpetuals/*/position-limit?notional_limit=1&customer_id=" + user.userId(),
+                "perpetuals/*/terms?isolated_only=true&effective_time=" + laterMs, "perpetuals/*/reduce-only?is_reduce_only=true",
+                "perpetuals/*/delisting?settlement_price=990&effective_time=" + laterMs).forEach(agreed);
+            assertEquals("true 990 true " + laterMs, values(perpetual().findPath("restrictions"), "is_reduce_only",
+                "settlement_price", "isolated_only", "delisting_time"));
+            ok(post(second, "admin/markets/" + market + "/state?state=HALT"));
+            agreed.accept("markets/*/state?state=DELISTED");
+            assertEquals("-6 990", values(get(user, "futures/ledger?cause=SETTLEMENT"), "quantity_change", "price"));
+        } finally {
+            agreed.accept("controls?is_strict=false");
+        }
+        assertEquals("APPROVAL_NEEDED", admin("share-deficit").text("code"));
+        assertEquals("INVALID_STATE", post(second, "admin/perpetuals/" + market + "/share-deficit").text("code"));
+    }
+
+    private static RestClient newFeeder() {
+        final Users.NewKey key = exchange.withUsers(users -> {
+            final UUID id = UUID.randomUUID();
+            users.create(id, null, null, Users.Role.OPERATOR);
+            return users.apiKeys().createKey(id, new Users.KeyTerms("feeder", EnumSet.of(Users.Scope.INDEX), null), null);
+        });
+        return exchange.operator().signedBy(key.apiKey(), key.apiSecret());
+    }
+
+    private RestClient.Answer admin(final String target) {
+        return post(exchange.operator(), "admin/perpetuals/" + market + "/" + target);
+    }
+
+    private JsonNode perpetual() {
+        return get(user, "perpetuals?symbol=" + market);
+    }
+
+    private String stress(final String fields) {
+        final JsonNode row = get(exchange.operator(), "admin/perpetuals/stress?market=" + market + "&" + fields).valueStream()
+            .filter(it -> market.equals(it.path("market").asText())).findFirst().orElseThrow();
+        return values(row, "liquidated_count", "bankrupt_count", "fund_loss", "uncovered_loss");
     }
 
     private void moveIndex(final int price) throws Exception {

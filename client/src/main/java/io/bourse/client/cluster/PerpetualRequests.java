@@ -15,6 +15,7 @@ import io.bourse.schema.QueryPerpetualEncoder;
 import io.bourse.schema.QueryPositionsEncoder;
 import io.bourse.schema.SetPerpetualTermsEncoder;
 
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -101,6 +102,11 @@ public final class PerpetualRequests {
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
             message.instrumentId(instrumentId);
         });
+    }
+
+    /** The commands of release 0.11, unless an earlier member leads. Rules never go back, so they stay valid. */
+    public CompletableFuture<Optional<SafeguardRequests>> safeguards() {
+        return market(0).thenApply(none -> Optional.ofNullable(none.controls()).map(_ -> new SafeguardRequests(requests)));
     }
 
     /** The margins that have had a margin call. */

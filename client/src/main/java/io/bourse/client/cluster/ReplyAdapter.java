@@ -10,6 +10,7 @@ import io.bourse.client.cluster.ClusterRequests.StateHash;
 import io.bourse.client.perpetual.FuturesAccount;
 import io.bourse.client.perpetual.MarginsAtRisk;
 import io.bourse.client.perpetual.Perpetual;
+import io.bourse.client.perpetual.PerpetualControls;
 import io.bourse.schema.AccountsReplyDecoder;
 import io.bourse.schema.AssetTotalsReplyDecoder;
 import io.bourse.schema.AtRiskReplyDecoder;
@@ -20,6 +21,7 @@ import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.LimitReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrdersReplyDecoder;
+import io.bourse.schema.PerpetualControlsDecoder;
 import io.bourse.schema.PerpetualReplyDecoder;
 import io.bourse.schema.PositionsReplyDecoder;
 import io.bourse.schema.PriceCheckReplyDecoder;
@@ -102,12 +104,19 @@ final class ReplyAdapter {
                 listener.onAnswer(priceReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), priceReply.resultCode());
             case PositionsReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
                 positionsReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), FuturesAccount.of(positionsReply));
-            case PerpetualReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
-                perpetualReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), Perpetual.of(perpetualReply));
+            case PerpetualReplyDecoder.TEMPLATE_ID ->
+                onPerpetual(perpetualReply.wrapAndApplyHeader(buffer, offset, header), offset + length);
             case AtRiskReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
                 atRiskReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), MarginsAtRisk.of(atRiskReply));
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
+    }
+
+    private void onPerpetual(final PerpetualReplyDecoder reply, final int end) {
+        final Perpetual market = Perpetual.of(reply);
+        final PerpetualControls controls = reply.limit() < end ?
+            PerpetualControls.of(new PerpetualControlsDecoder().wrapAndApplyHeader(reply.buffer(), reply.limit(), header)) : null;
+        listener.onAnswer(reply.correlationId(), market.with(controls));
     }
 
     private void onBalances(final BalancesReplyDecoder reply) {

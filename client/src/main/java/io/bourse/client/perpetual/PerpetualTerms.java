@@ -4,6 +4,7 @@ import io.bourse.schema.PerpetualTermsDecoder;
 import io.bourse.schema.PerpetualTermsEncoder;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -48,6 +49,13 @@ public record PerpetualTerms(Map<PerpetualTerm, Long> values, List<Integer> weig
     public long deduction(final int index) {
         return IntStream.rangeClosed(1, index).mapToLong(i -> BigDecimal.valueOf(brackets.get(i).floor, 6)
             .multiply(BigDecimal.valueOf(brackets.get(i).maintenancePpm - brackets.get(i - 1).maintenancePpm)).longValue()).sum();
+    }
+
+    /** The maintenance margin of a notional, in minor units. */
+    public long maintenance(final long notional) {
+        final int index = (int) brackets.stream().skip(1).filter(bracket -> bracket.floor <= notional).count();
+        return BigDecimal.valueOf(notional, 6).multiply(BigDecimal.valueOf(brackets.get(index).maintenancePpm))
+            .setScale(0, RoundingMode.CEILING).longValue() - deduction(index);
     }
 
     /** The largest exposure that a leverage allows. */

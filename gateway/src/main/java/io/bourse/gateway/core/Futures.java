@@ -6,11 +6,13 @@ import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.SafeguardRequests;
 import io.bourse.client.perpetual.FuturesAccount;
 import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.client.perpetual.Perpetual;
 import io.bourse.gateway.limits.TransferLimit;
+import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.TradingCode;
 import io.bourse.schema.MarginAction;
@@ -23,6 +25,7 @@ import org.agrona.DirectBuffer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +46,8 @@ public final class Futures implements ClusterEventListener {
     private final TransferLimit transferLimit;
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
+    /** It is null until the members have shown that they know these commands. */
+    private volatile SafeguardRequests safeguards;
 
     public Futures(final ClusterRequests cluster, final Catalogue catalogue, final TransferLimit transferLimit) {
         this.transferLimit = transferLimit;
@@ -86,6 +91,20 @@ public final class Futures implements ClusterEventListener {
             throw TradingCode.UNKNOWN_SYMBOL.error("This perpetual has been removed.");
         }
         return market;
+    }
+
+    /** The commands of release 0.11, unless an earlier member leads. It may wait for the members. */
+    public Optional<SafeguardRequests> safeguards() {
+        if (safeguards == null) {
+            cluster.perpetuals().safeguards().join().ifPresent(known -> safeguards = known);
+        }
+        return Optional.ofNullable(safeguards);
+    }
+
+    /** The same for a request that cannot do without them. */
+    public SafeguardRequests requiredSafeguards() {
+        return safeguards().orElseThrow(() -> RequestCode.INVALID_STATE.error(
+            "This needs a leader of release 0.11 or later. Finish the upgrade of the members."));
     }
 
     /** Makes the next {@link #market} ask the members. */

@@ -200,7 +200,7 @@ public final class RequestErrors {
             case INVALID_ORDER_FLAGS ->
                 "Reduce-only, close-position and a trigger on the mark price need a perpetual and a suitable order type.";
             case NOT_ALLOWED_ON_PERPETUAL -> "A perpetual has no order lists, icebergs or orders by amount, and some rules of " +
-                "spot markets do not apply to it.";
+                "spot markets do not apply to it. One with the term isolated_only has no cross margin.";
             case INSUFFICIENT_MARGIN ->
                 "The available margin is too small. Transfer money to the futures wallet, or ask for less.";
             case REDUCE_ONLY_REJECTED ->
@@ -209,14 +209,14 @@ public final class RequestErrors {
                 "The position and its orders would exceed the largest notional that this leverage allows.";
             case INVALID_LEVERAGE -> "The leverage must be a whole number from 1 to the maximum of the first bracket.";
             case STALE_INDEX -> "The index price is stale. Only cancels and reduce-only orders are accepted until it recovers.";
-            case IN_LIQUIDATION -> "The account is being liquidated.";
+            case IN_LIQUIDATION -> "The account is being liquidated, and can only close positions or add margin.";
             case POSITION_NOT_EMPTY ->
                 "The margin mode can change only while there is neither a position nor an open order in the market.";
             case NO_ISOLATED_POSITION -> "Margin can be added to or removed from an open isolated position only.";
             case INVALID_PRICE_TIME ->
                 "The time of the observation is in the future, or not later than that of the previous one.";
             case FUND_IN_DEFICIT ->
-                "An insurance fund of this asset has a deficit. Transfers out wait until the operator has covered it.";
+                "A loss in this asset is not covered yet. Transfers out wait for its liquidation or for the operator.";
             case TOO_MANY_POSITIONS -> "An account can have positions or orders in 32 perpetuals, and settings in 64.";
             case INVALID_BRACKETS -> "Brackets must start at 0 with rising floors and rates, falling leverage, whole " +
                 "deductions, and rates below 1 / leverage.";

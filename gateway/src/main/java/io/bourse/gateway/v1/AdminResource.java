@@ -189,6 +189,12 @@ public final class AdminResource {
         final InstrumentState state = instrumentState(call.parameters().required("state"));
         final Instrument instrument = catalogue.instrument(call.parameters().required("symbol"));
         call.was("state", instrument.state().name());
+        // A halt must be possible at once. A delisting settles positions, and an auction trades without a band or liquidations.
+        if (instrument.isPerpetual() && state == InstrumentState.DELISTED) {
+            controls.require(call, StrictControls.Consent.SECOND_OPERATOR);
+        } else if (instrument.isPerpetual() && state == InstrumentState.AUCTION) {
+            controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        }
         final Outcome outcome = cluster.operator().setInstrumentState(instrument.instrumentId(), state).join();
         return done(outcome, "Changed State", instrument.symbol());
     }
@@ -204,16 +210,21 @@ public final class AdminResource {
                 call.was(rule.field(), before.get(rule.field()));
             }
         }
-        final long effectiveNs = TimeUnit.MILLISECONDS.toNanos(parameters.number("effective_time", 0));
-        if (effectiveNs == Long.MAX_VALUE) {
-            throw RequestCode.OUT_OF_RANGE.error("The field effective_time must be milliseconds since 1970.");
-        }
-        requireConsentToUnusualFees(call, rules.getOrDefault(InstrumentRule.MAKER_FEE_PPM, 0L),
+        final long effectiveNs = effectiveNs(parameters);
+        requireConsentToRules(call, instrument, rules.getOrDefault(InstrumentRule.MAKER_FEE_PPM, 0L),
             rules.getOrDefault(InstrumentRule.TAKER_FEE_PPM, 0L));
         final Outcome outcome = parameters.text("max_price") == null
             ? change(instrument, effectiveNs, rules) : changeWithMaxPrice(call, instrument, rules);
         final String status = effectiveNs > outcome.timestampNs() ? "Announced Rules" : "Changed Rules";
         return done(outcome, status, instrument.symbol());
+    }
+
+    static long effectiveNs(final Parameters parameters) {
+        final long effectiveNs = TimeUnit.MILLISECONDS.toNanos(parameters.number("effective_time", 0));
+        if (effectiveNs == Long.MAX_VALUE) {
+            throw RequestCode.OUT_OF_RANGE.error("The field effective_time must be milliseconds since 1970.");
+        }
+        return effectiveNs;
     }
 
     private Outcome change(final Instrument instrument, final long effectiveNs, final Map<InstrumentRule, Long> rules) {
@@ -277,13 +288,15 @@ public final class AdminResource {
             call.was("maker_fee_ppm", instrument.makerFeePpm());
             call.was("taker_fee_ppm", instrument.takerFeePpm());
         }
-        requireConsentToUnusualFees(call, makerFeePpm, takerFeePpm);
+        requireConsentToRules(call, instrument, makerFeePpm, takerFeePpm);
         awaitOk(cluster.operator().setFeeRates(instrument.instrumentId(), feeTier, makerFeePpm, takerFeePpm));
         return new Fees("Set Fees", instrument.symbol(), feeTier, makerFeePpm, takerFeePpm);
     }
 
-    private void requireConsentToUnusualFees(final HttpCall call, final long makerFeePpm, final long takerFeePpm) {
-        if (makerFeePpm < 0 || Math.max(makerFeePpm, takerFeePpm) > USUAL_FEE_PPM_MAX) {
+    /** Any rule of a perpetual can keep makers from quoting or holders from closing while liquidation goes on. */
+    private void requireConsentToRules(
+        final HttpCall call, final Instrument instrument, final long makerFeePpm, final long takerFeePpm) {
+        if (instrument.isPerpetual() || makerFeePpm < 0 || Math.max(makerFeePpm, takerFeePpm) > USUAL_FEE_PPM_MAX) {
             controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
         }
     }

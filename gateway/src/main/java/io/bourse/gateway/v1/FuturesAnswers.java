@@ -7,6 +7,7 @@ import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Holding;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.client.perpetual.Perpetual;
+import io.bourse.client.perpetual.PerpetualControls;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
@@ -36,9 +37,26 @@ final class FuturesAnswers {
     record Bracket(String notionalFloor, String notionalCap, int maxLeverage, int maintenancePpm, String deduction) {
     }
 
+    record Restrictions(
+        boolean isReduceOnly, @OrMissing Long liquidationsResumeTime, @OrMissing Long delistingTime,
+        @OrMissing String settlementPrice, boolean isDeficitShared, @OrMissing Map<String, String> announcedTerms,
+        @OrMissing Long announcedTermsTime) {
+        static Restrictions of(final Instrument instrument, final PerpetualControls it) {
+            final PerpetualControls.Change change = it.announced();
+            return new Restrictions(it.isReduceOnly(), time(it.reopenedNs()), time(it.delistingNs()),
+                it.settlementTicks() == 0 ? null : instrument.priceText(it.settlementTicks()), it.sharesDeficit(),
+                change == null ? null : TermFields.texts(instrument, change.terms(), change.safeguards()),
+                change == null ? null : time(change.effectiveNs()));
+        }
+
+        private static Long time(final long timeNs) {
+            return timeNs == 0 ? null : TimeUnit.NANOSECONDS.toMillis(timeNs);
+        }
+    }
+
     record Market(
         String symbol, String base, String quote, String state, @JsonUnwrapped Prices prices, int defaultLeverage,
-        List<Bracket> brackets, Map<String, String> terms) {
+        List<Bracket> brackets, Map<String, String> terms, @OrMissing Restrictions restrictions) {
 
         static Market of(final Instrument it, final Perpetual market) {
             final PerpetualTerms terms = market.terms();
@@ -48,7 +66,8 @@ final class FuturesAnswers {
                     bracket.maintenancePpm(), it.quoteText(terms.deduction(i)));
             }).toList();
             return new Market(it.symbol(), it.base().symbol(), it.quote().symbol(), it.state().name(),
-                Prices.of(it, market.mark()), market.defaultLeverage(), brackets, TermFields.texts(it, terms));
+                Prices.of(it, market.mark()), market.defaultLeverage(), brackets, TermFields.texts(it, market),
+                market.controls() == null ? null : Restrictions.of(it, market.controls()));
         }
     }
 

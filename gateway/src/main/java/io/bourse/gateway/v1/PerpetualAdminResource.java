@@ -5,9 +5,13 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.SafeguardRequests;
 import io.bourse.client.perpetual.MarginsAtRisk;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.client.perpetual.Perpetual;
+import io.bourse.client.perpetual.PerpetualControls;
+import io.bourse.client.perpetual.PerpetualSafeguards;
+import io.bourse.client.perpetual.PerpetualTerm;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.Futures;
@@ -66,7 +70,8 @@ public final class PerpetualAdminResource {
             Route.get(PATH, INSPECT, one(Risks.class, call -> risks())),
             Route.get(PATH + "/draft", INSPECT, one(Draft.class, this::draft), PerpetualListing.FIELDS),
             Route.post(PATH, OPERATE, one(AdminResource.Changed.class, this::list), PerpetualListing.FIELDS),
-            Route.post(PATH + "/{symbol}/terms", OPERATE, one(Done.class, this::setTerms), TermFields.with()),
+            Route.post(PATH + "/{symbol}/terms", OPERATE, one(Done.class, this::setTerms),
+                TermFields.with(Field.integer("effective_time"))),
             Route.post(PATH + "/{symbol}/fund", OPERATE, one(Done.class, this::payFund), Field.decimal("amount"),
                 Field.text("other_user_id"), Field.id("idempotency_key")),
             Route.post("/api/v1/admin/index", Access.INDEX, one(Done.class, this::observe), Field.text("market"),
@@ -82,12 +87,27 @@ public final class PerpetualAdminResource {
         final PerpetualListing listing = listing(call.parameters());
         final Instrument it = listing.instrument();
         return new Draft(it.symbol(), it.priceText(it.maxPriceTicks()), it.quantityText(it.maxQuantityLots()),
-            TermFields.texts(it, listing.terms()));
+            TermFields.texts(it, listing.terms(), safeguards(call, listing)));
     }
 
+    private PerpetualSafeguards safeguards(final HttpCall call, final PerpetualListing listing) {
+        final long notionalMax = listing.terms().values().get(PerpetualTerm.MAX_POSITION_NOTIONAL);
+        return SafeguardFields.read(call.parameters(), listing.instrument(), PerpetualSafeguards.proposed(notionalMax), users);
+    }
+
+    /** A request that release 0.10 knew is sent as that release sent it, so it also works during an upgrade. */
+    private static boolean needsSafeguards(final Parameters parameters) {
+        return SafeguardFields.fields().anyMatch(field -> parameters.text(field.name()) != null);
+    }
+
+    /** A deficit of one market holds the transfers of all in its asset, so strict controls ask for consent. */
     private AdminResource.Changed list(final HttpCall call) {
         final PerpetualListing listing = listing(call.parameters());
-        final Outcome outcome = awaitValid(cluster.perpetuals().list(listing.definition(), listing.terms()));
+        final PerpetualSafeguards safeguards = safeguards(call, listing);
+        controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        final Outcome outcome = awaitValid(needsSafeguards(call.parameters()) ?
+            futures.requiredSafeguards().list(listing.definition(), listing.terms(), safeguards) :
+            cluster.perpetuals().list(listing.definition(), listing.terms()));
         catalogue.awaitInstrument(outcome.instrumentId());
         return AdminResource.done(outcome, "Listed Perpetual", listing.instrument().symbol());
     }
@@ -95,18 +115,24 @@ public final class PerpetualAdminResource {
     /** New terms can liquidate open positions, so strict controls ask for consent. */
     private Done setTerms(final HttpCall call) {
         final Instrument instrument = futures.instrument(call.parameters().required("symbol"));
+        final long effectiveNs = AdminResource.effectiveNs(call.parameters());
+        final SafeguardRequests requests = effectiveNs != 0 || needsSafeguards(call.parameters()) ?
+            futures.requiredSafeguards() : null;
         futures.forget(instrument);
-        final PerpetualTerms present = futures.market(instrument).terms();
-        final PerpetualTerms terms = TermFields.read(call.parameters(), instrument, present);
+        final Perpetual present = futures.market(instrument);
+        final PerpetualTerms terms = TermFields.read(call.parameters(), instrument, present.terms());
+        final PerpetualSafeguards safeguards = requests == null ? null :
+            SafeguardFields.read(call.parameters(), instrument, present.controls().safeguards(), users);
         TermFields.texts(instrument, present).forEach((name, value) -> {
             if (call.parameters().text(name) != null) {
                 call.was(name, value);
             }
         });
         controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
-        awaitValid(cluster.perpetuals().setTerms(instrument.instrumentId(), terms));
+        final Outcome outcome = awaitValid(requests == null ? cluster.perpetuals().setTerms(instrument.instrumentId(), terms) :
+            requests.change(instrument.instrumentId(), new PerpetualControls.Change(terms, safeguards, effectiveNs)));
         futures.forget(instrument);
-        return new Done("Set Terms");
+        return new Done(effectiveNs > outcome.timestampNs() ? "Announced Terms" : "Set Terms");
     }
 
     private Done payFund(final HttpCall call) {
@@ -133,8 +159,14 @@ public final class PerpetualAdminResource {
             RoundingMode.HALF_UP)
             .max(BigDecimal.ZERO).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();
         final long timeNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(parameters.required("timestamp")));
-        final ResultCode code = cluster.perpetuals().observe(instrument.instrumentId(), source - 1, priceTicks, timeNs).join()
-            .code();
+        final long keyId = SafeguardFields.keyId(call.principal().apiKey());
+        final int id = instrument.instrumentId();
+        final ResultCode code = futures.safeguards().map(requests -> requests.observe(id, source - 1, keyId, priceTicks, timeNs))
+            .orElseGet(() -> cluster.perpetuals().observe(id, source - 1, priceTicks, timeNs)).join().code();
+        if (code == ResultCode.NOT_AUTHORISED) {
+            throw TradingCode.NOT_AUTHORISED.error("The source_keys of this market bind the source " + source +
+                " to another key.");
+        }
         if (code == ResultCode.INVALID_SETTING) {
             throw TradingCode.INVALID_SETTING.error("The source " + source +
                 " has no weight in the source_weights of this market.");

@@ -33,6 +33,9 @@ record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instru
     private static final int LEVERAGE_MAX = 200;
     private static final int PPM = 1_000_000;
     private static final int BASIS_POINT_PPM = 100;
+    private static final int RANGE_BASIS_POINTS = 500;
+    private static final int BAND_BASIS_POINTS = 1_000;
+    private static final String MIN_NOTIONAL = "5";
     private static final int PRICE_HEADROOM = 20;
     private static final long OPEN_INTEREST_QUOTE_UNITS = 50_000_000;
     private static final int IMPACT_QUOTE_UNITS = 200;
@@ -60,13 +63,17 @@ record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instru
             throw TradingCode.OVERFLOW.error("With this max_price, max_open_interest must be 1 to " + lotsMax +
                 " times the step_size.");
         }
+        final int bandBasisPoints = parameters.text("price_band_bps") == null ? BAND_BASIS_POINTS :
+            AdminResource.bounded(parameters, "price_band_bps", PPM);
         final OperatorRequests.InstrumentDefinition definition = new OperatorRequests.InstrumentDefinition(
             symbol, base.assetId(), quote.assetId(), tick, lot, AdminResource.steps(parameters, "min_quantity", base, lot, 1),
             AdminResource.steps(parameters, "max_quantity", base, lot, Math.ceilDiv(interestLots, 4)), maxTicks,
-            AdminResource.amount(parameters, "min_notional", "0", quote), VALUE_MAX, AdminResource.makerFeePpm(parameters),
-            AdminResource.bounded(parameters, "taker_fee_ppm", PPM), parameters.count("price_range_bps", 200, 10_000),
+            AdminResource.amount(parameters, "min_notional", MIN_NOTIONAL, quote), VALUE_MAX,
+                AdminResource.makerFeePpm(parameters),
+            AdminResource.bounded(parameters, "taker_fee_ppm", PPM),
+                parameters.count("price_range_bps", RANGE_BASIS_POINTS, 10_000),
             AdminResource.instrumentState(parameters.text("state", "TRADING")),
-            new OperatorRequests.PriceBand(AdminResource.bounded(parameters, "price_band_bps", PPM), false, 0, 0));
+            new OperatorRequests.PriceBand(bandBasisPoints, false, 0, 0));
         final Instrument instrument = AdminResource.market(definition, base, quote);
         final PerpetualTerms proposed = propose(parameters, instrument, interestLots, priceTicks * unit);
         return new PerpetualListing(definition, instrument, TermFields.read(parameters, instrument, proposed));

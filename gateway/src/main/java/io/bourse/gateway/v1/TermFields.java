@@ -1,6 +1,8 @@
 package io.bourse.gateway.v1;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.perpetual.Perpetual;
+import io.bourse.client.perpetual.PerpetualSafeguards;
 import io.bourse.client.perpetual.PerpetualTerm;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.gateway.request.Field;
@@ -26,11 +28,23 @@ final class TermFields {
     static Field[] with(final Field... others) {
         final Stream<Field> terms = Stream.of(PerpetualTerm.values()).map(it -> isAmount(it) || isQuantity(it) ?
             Field.decimal(it.field()) : Field.integer(it.field()));
-        return Stream.of(Stream.of(others), Stream.of(Field.text(BRACKETS), Field.text(WEIGHTS)), terms).flatMap(it -> it)
-            .toArray(Field[]::new);
+        return Stream.of(Stream.of(others), Stream.of(Field.text(BRACKETS), Field.text(WEIGHTS)), terms, SafeguardFields.fields())
+            .flatMap(it -> it).toArray(Field[]::new);
     }
 
-    static Map<String, String> texts(final Instrument instrument, final PerpetualTerms terms) {
+    static Map<String, String> texts(final Instrument instrument, final Perpetual market) {
+        return market.controls() == null ? texts(instrument, market.terms()) :
+            texts(instrument, market.terms(), market.controls().safeguards());
+    }
+
+    static Map<String, String> texts(
+        final Instrument instrument, final PerpetualTerms terms, final PerpetualSafeguards safeguards) {
+        final Map<String, String> texts = texts(instrument, terms);
+        texts.putAll(SafeguardFields.texts(instrument, safeguards));
+        return texts;
+    }
+
+    private static Map<String, String> texts(final Instrument instrument, final PerpetualTerms terms) {
         final Map<String, String> texts = new LinkedHashMap<>();
         texts.put(BRACKETS, terms.brackets().stream().map(it -> instrument.quoteText(it.floor()) + ':' + it.leverageMax() + ':' +
             it.maintenancePpm()).collect(Collectors.joining(",")));

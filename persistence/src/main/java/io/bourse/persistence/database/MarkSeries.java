@@ -4,8 +4,13 @@ import java.util.List;
 
 /** The prices of a perpetual that have candles without trades. */
 public enum MarkSeries {
-    MARK, INDEX, PREMIUM;
+    MARK, INDEX, PREMIUM, SOURCE_1, SOURCE_2, SOURCE_3, SOURCE_4, SOURCE_5, SOURCE_6, SOURCE_7, SOURCE_8;
 
     /** The lengths of the stored candles. All others are sums of them. */
     public static final List<Integer> MINUTES = List.of(1, 60);
+
+    /** The series of an index source from 0 to 7. */
+    public static MarkSeries ofSource(final int source) {
+        return values()[SOURCE_1.ordinal() + source];
+    }
 }

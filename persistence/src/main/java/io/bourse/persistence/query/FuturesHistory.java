@@ -16,7 +16,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 import static io.bourse.persistence.jooq.Tables.FUNDING_ROUNDS;
 import static io.bourse.persistence.jooq.Tables.FUTURES_ENTRIES;
@@ -24,6 +26,8 @@ import static io.bourse.persistence.jooq.Tables.MARK_CANDLES;
 
 /** Reads the past of perpetuals. */
 public final class FuturesHistory {
+    private static final int FETCHED_ROWS = 10_000;
+
     private final DSLContext dsl;
 
     FuturesHistory(final DSLContext dsl) {
@@ -57,6 +61,36 @@ public final class FuturesHistory {
     public record Statement(
         int assetId, BigDecimal opening, BigDecimal transfers, BigDecimal profit, BigDecimal funding, BigDecimal fees,
         BigDecimal liquidation, BigDecimal closing) {
+    }
+
+    /** An open position. */
+    public record Held(int instrumentId, long lots, long cost) {
+    }
+
+    /** A cross wallet or the wallet of an isolated position, with the positions that it backs. */
+    public record Margin(long balance, List<Held> positions) {
+    }
+
+    /** Visits the customers' margins that have positions, all at one event. Only an isolated position has a balance. */
+    public void forEachMargin(final Consumer<Margin> visitor) {
+        dsl.transaction(transaction -> {
+            try (var rows = transaction.dsl().resultQuery("""
+                select coalesce(nullif(max(isolated_balance), 0), max(w.balance), 0),
+                    array_agg(instrument_id), array_agg(lots), array_agg(cost)
+                from positions p join instruments using (instrument_id)
+                    left join futures_wallets w on w.account_id = p.account_id and w.asset_id = quote_asset_id
+                where lots <> 0 and p.account_id in (select account_id from users)
+                group by p.account_id, quote_asset_id, case when isolated_balance <> 0 then instrument_id end""")
+                .fetchSize(FETCHED_ROWS).fetchLazy()) {
+                rows.forEach(row -> visitor.accept(margin(row.get(0, Long.class), row.get(1, Integer[].class),
+                    row.get(2, Long[].class), row.get(3, Long[].class))));
+            }
+        });
+    }
+
+    private static Margin margin(final long balance, final Integer[] instrumentIds, final Long[] lots, final Long[] costs) {
+        return new Margin(balance, IntStream.range(0, lots.length).mapToObj(i -> new Held(instrumentIds[i], lots[i], costs[i]))
+            .toList());
     }
 
     /** The entries of an account before an event sequence, in an instrument or in all for 0, in the order of the window. */

@@ -4,6 +4,7 @@ import io.bourse.persistence.database.MarkSeries;
 import io.bourse.schema.FundingRoundDecoder;
 import io.bourse.schema.MarkSetDecoder;
 import io.bourse.schema.PositionChangedDecoder;
+import io.bourse.wire.SourceTail;
 import org.jooq.TableField;
 
 import java.sql.Connection;
@@ -80,6 +81,12 @@ final class FuturesChanges {
             add(event, MarkSeries.MARK, event.state().markTicks());
             add(event, MarkSeries.INDEX, event.state().indexTicks());
             add(event, MarkSeries.PREMIUM, event.state().premium());
+        }
+        for (int source = 0; source < SourceTail.SOURCES; source++) {
+            final long priceTicks = SourceTail.priceTicks(event, source);
+            if (priceTicks != 0) {
+                add(event, MarkSeries.ofSource(source), priceTicks);
+            }
         }
     }
 

@@ -1,0 +1,46 @@
+package io.bourse.client.perpetual;
+
+import io.bourse.schema.PerpetualSafeguardsDecoder;
+import io.bourse.schema.PerpetualSafeguardsEncoder;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A value for every safeguard, and for up to 8 index sources the id of the only key that may report it, or 0 for any. */
+public record PerpetualSafeguards(Map<PerpetualSafeguard, Long> values, List<Long> keyIds) {
+    /** What a listing proposes for a market whose largest position has this notional. */
+    public static PerpetualSafeguards proposed(final long notionalMax) {
+        return new PerpetualSafeguards(byName(safeguard -> switch (safeguard) {
+            case INDEX_TOLERANCE_BPS -> 50L;
+            case INDEX_JUMP_BPS -> 1_000L;
+            case REOPEN_MS -> 10_000L;
+            case LIQUIDATION_SLIPPAGE_BPS -> 250L;
+            case LIQUIDATION_WAIT_MS -> 5_000L;
+            case LIQUIDATION_STEP_NOTIONAL -> Math.ceilDiv(notionalMax, 10);
+            case FUND_RANGE_BPS -> 500L;
+            case ISOLATED_ONLY -> 0L;
+        }), List.of());
+    }
+
+    static PerpetualSafeguards of(final PerpetualSafeguardsDecoder it) {
+        return new PerpetualSafeguards(byName(safeguard -> it.values(safeguard.ordinal())),
+            IntStream.range(0, PerpetualSafeguardsDecoder.keyIdsLength()).mapToObj(it::keyIds).toList());
+    }
+
+    /** Writes the safeguards. */
+    public void encode(final PerpetualSafeguardsEncoder to) {
+        to.buffer().setMemory(to.offset(), to.encodedLength(), (byte) 0);
+        values.forEach((safeguard, value) -> to.values(safeguard.ordinal(), value));
+        for (int i = 0; i < keyIds.size(); i++) {
+            to.keyIds(i, keyIds.get(i));
+        }
+    }
+
+    private static Map<PerpetualSafeguard, Long> byName(final Function<PerpetualSafeguard, Long> value) {
+        return Stream.of(PerpetualSafeguard.values()).collect(Collectors.toUnmodifiableMap(it -> it, value));
+    }
+}

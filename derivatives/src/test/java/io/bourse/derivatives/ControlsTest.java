@@ -1,0 +1,152 @@
+package io.bourse.derivatives;
+
+import io.bourse.derivatives.PositionChange.Cause;
+import io.bourse.engine.CloseReason;
+import io.bourse.engine.InstrumentState;
+import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+import static io.bourse.derivatives.Desk.ok;
+import static io.bourse.derivatives.ProposedMarkets.FUND;
+import static io.bourse.derivatives.ProposedMarkets.MAKER;
+import static io.bourse.derivatives.ProposedMarkets.SHORT;
+import static io.bourse.derivatives.ProposedMarkets.openLong;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** The operator's commands for the state, the terms and the end of a market. */
+class ControlsTest {
+    private final Desk desk = ProposedMarkets.open(RuleLevel.newest());
+
+    @Test
+    void shouldPayNothingToAPairThatOpensBeforeADelisting() {
+        desk.hold(1_800, 100_00);
+        desk.index(88_00);
+        ok(desk.transfer(1, 5_000_00));
+        ok(desk.transfer(2, 5_000_00));
+        desk.trade(1, 2, 1, 1_050, 88_00);
+        ok(desk.state(1, InstrumentState.DELISTED));
+        assertEquals(List.of(5_000_00L, FUND), List.of(desk.wallet(1).balance(), desk.market(1).fund().equity()));
+    }
+
+    @Test
+    void shouldForbidOpeningWhileTheSettlementPriceIsAveraged() {
+        openLong(desk, 5_000_00, 20, 100);
+        ok(delist(1_860, 0));
+        ok(desk.order(MAKER, 1, 10, 99_00));
+        desk.hold(960, 100_00);
+        assertEquals(RejectReason.INSTRUMENT_NOT_TRADING, desk.order(1, 1, 1, 100_00));
+        assertEquals(RejectReason.INVALID_STATE, desk.run(0, it -> desk.perpetuals.setReduceOnly(it, 1, false)));
+        desk.trade(SHORT, 1, 1, 10, 99_00);
+        assertEquals(List.of(CloseReason.POSITION_LIMIT), desk.closed);
+        desk.restart();
+        desk.hold(900, 99_80);
+        assertEquals(99_90, desk.entries(1, Cause.SETTLEMENT).getFirst().priceTicks());
+    }
+
+    @Test
+    void shouldShareADeficitEquallyWhoeverLeavesFirst() {
+        ok(desk.payFund(1, -FUND));
+        for (final long rich : List.of(MAKER, SHORT)) {
+            ok(desk.transfer(rich, 10_000_00 - desk.wallet(rich).balance()));
+        }
+        openLong(desk, 1_000_00, 20, 100);
+        ok(delist(5, 20_00));
+        assertEquals(0, desk.wallet(1).withdrawable());
+        desk.hold(5, 100_00);
+        assertEquals(-7_000_00, desk.market(1).fund().equity());
+        assertEquals(RejectReason.FUND_IN_DEFICIT, desk.transfer(MAKER, -1));
+        ok(desk.run(0, it -> desk.perpetuals.shareDeficit(it, 1)));
+        assertEquals(RejectReason.INSUFFICIENT_MARGIN, desk.transfer(MAKER, -7_500_01));
+        ok(desk.transfer(MAKER, -7_500_00));
+        desk.restart();
+        ok(desk.transfer(SHORT, -13_500_00));
+        assertEquals(List.of(0L, 0L, false), List.of(desk.wallet(MAKER).balance(), desk.wallet(SHORT).balance(), desk.market(1)
+            .isInDeficit()));
+        assertEquals(FUND, desk.engine.available(Desk.HOUSE, Desk.QUOTE));
+    }
+
+    @Test
+    void shouldApplyBracketsAtTheirTime() {
+        openLong(desk, 5_000_00, 20, 900);
+        ok(desk.change(1, ProposedMarkets.terms(40_000), desk.market(1).controls().safeguards(), desk.header.timestampNs +
+            9 * Desk.SECOND));
+        desk.restart();
+        desk.hold(8, 100_00);
+        assertEquals(2_250_00, desk.position(1, 1).needs().maintenance());
+        desk.index(100_00);
+        assertEquals(3_600_00, desk.position(1, 1).needs().maintenance());
+    }
+
+    @Test
+    void shouldLetOnlyIsolatedPositionsGrow() {
+        openLong(desk, 5_000_00, 20, 10);
+        ok(desk.set(1, Safeguard.ISOLATED_ONLY, 1));
+        assertEquals(RejectReason.NOT_ALLOWED_ON_PERPETUAL, desk.order(1, 1, 1, 100_00));
+        ok(desk.isolate(MAKER, 1, true));
+        assertEquals(RejectReason.NOT_ALLOWED_ON_PERPETUAL, desk.isolate(MAKER, 1, false));
+        desk.trade(MAKER, 1, 1, 10, 100_00);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100000", "100000, 10"})
+    void shouldCountSubAccountsTowardsALimit(final long limit, final long lotsMax) {
+        ok(desk.run(0, it -> desk.engine.accounts().createAccount(it, 7, 7, MAKER)));
+        final long sub = desk.subjectId;
+        ok(desk.run(sub, it -> desk.engine.accounts().deposit(it, Desk.QUOTE, 1_000_00, 1, 1)));
+        ok(desk.transfer(sub, 1_000_00));
+        ok(desk.run(0, it -> desk.perpetuals.limitCustomer(it, 1, sub, limit)));
+        ok(desk.order(sub, 1, 1, 99_00));
+        desk.trade(MAKER, SHORT, 1, lotsMax, 100_00);
+        desk.restart();
+        assertEquals(RejectReason.POSITION_ABOVE_BRACKET, desk.order(sub, 1, 1, 99_00));
+        ok(desk.transfer(1, 1_000_00));
+        ok(desk.order(1, 1, -1, 99_00));
+        assertEquals(List.of(CloseReason.POSITION_LIMIT), desk.closed);
+    }
+
+    @Test
+    void shouldRejectBadControlsAndChangeNothing() {
+        final MarketView before = desk.market(1);
+        for (final Safeguard safeguard : Safeguard.values()) {
+            assertEquals(RejectReason.INVALID_SETTING, desk.set(1, safeguard, -1));
+            assertEquals(RejectReason.INVALID_SETTING, desk.set(1, safeguard, Long.MAX_VALUE));
+        }
+        assertEquals(RejectReason.INVALID_EXPIRY, delist(0, 0));
+        assertEquals(RejectReason.INVALID_PRICE, delist(5, -1));
+        assertEquals(RejectReason.PRICE_ABOVE_MAXIMUM, delist(5, Long.MAX_VALUE));
+        assertEquals(RejectReason.INVALID_STATE, desk.run(0, it -> desk.perpetuals.shareDeficit(it, 1)));
+        assertEquals(RejectReason.UNKNOWN_ACCOUNT, desk.run(0, it -> desk.perpetuals.limitCustomer(it, 1, 99, 1)));
+        assertEquals(RejectReason.NOT_AUTHORISED, desk.run(1, it -> desk.perpetuals.setReduceOnly(it, 1, true)));
+        assertEquals(before, desk.market(1));
+    }
+
+    @Test
+    void shouldLiquidateNobodyAndCancelNothingInAnUpgrade() {
+        final Desk earlier = ProposedMarkets.open(RuleLevel.V0_10);
+        // Only the earlier rules allow this much leverage and such a bid, and count a source that is 4.5 % off.
+        ok(earlier.transfer(1, 5_000_00));
+        ok(earlier.order(1, 1, -400, 250_00));
+        ok(earlier.order(1, 1, 20, 101_00));
+        earlier.trade(1, SHORT, 1, 900, 102_50);
+        earlier.sourceCount = 2;
+        for (int second = 0; second < 60; second++) {
+            if (second == 5) {
+                earlier.restart();
+                earlier.engine.raiseRuleLevel(RuleLevel.V0_11);
+                earlier.restart();
+            }
+            ok(earlier.observe(1, 2, 103_00));
+            earlier.index(98_50);
+        }
+        assertEquals(List.of(900L, 2, List.of()), List.of(earlier.lots(1, 1), earlier.orders(1).size(), earlier.closed));
+    }
+
+    private RejectReason delist(final int seconds, final long priceTicks) {
+        return desk.run(0, it -> desk.perpetuals.scheduleDelisting(it, 1, it.timestampNs + seconds * Desk.SECOND, priceTicks));
+    }
+}

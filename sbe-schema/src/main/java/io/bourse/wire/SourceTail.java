@@ -1,0 +1,37 @@
+package io.bourse.wire;
+
+import io.bourse.schema.MarkSetDecoder;
+import io.bourse.schema.MessageHeaderEncoder;
+import org.agrona.MutableDirectBuffer;
+
+import java.nio.ByteOrder;
+import java.util.List;
+
+/**
+ * The prices of the index sources at the end of the block of a MarkSet. As with {@link LabelTail}, the block length tells whether
+ * they are there, so earlier events keep their bytes and earlier readers skip them.
+ */
+public final class SourceTail {
+    /** The number of prices. */
+    public static final int SOURCES = 8;
+    /** Their offset in the block, which never moves. */
+    private static final int IN_MARK_SET = 134;
+
+    private SourceTail() {
+    }
+
+    /** Lengthens the event whose message header is at the offset 0 by prices in ticks. */
+    public static void append(final MutableDirectBuffer frame, final List<Long> pricesTicks) {
+        frame.putShort(0, (short) (IN_MARK_SET + pricesTicks.size() * Long.BYTES), ByteOrder.LITTLE_ENDIAN);
+        for (int source = 0; source < pricesTicks.size(); source++) {
+            frame.putLong(MessageHeaderEncoder.ENCODED_LENGTH + IN_MARK_SET + source * Long.BYTES, pricesTicks.get(source),
+                ByteOrder.LITTLE_ENDIAN);
+        }
+    }
+
+    /** The price of a source from 0 to 7; 0 if it was not fresh or the event has no prices. */
+    public static long priceTicks(final MarkSetDecoder event, final int source) {
+        final int offset = event.offset() + IN_MARK_SET + source * Long.BYTES;
+        return offset + Long.BYTES <= event.limit() ? event.buffer().getLong(offset, ByteOrder.LITTLE_ENDIAN) : 0;
+    }
+}
