@@ -1,23 +1,16 @@
 package io.bourse.deploy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
-import io.bourse.deploy.config.ConfigOption;
-import io.bourse.deploy.config.HostFile;
-import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.StartupException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Sends one signed request to the REST interface, for interactive use and scripts. */
@@ -27,7 +20,6 @@ import java.util.concurrent.Callable;
         "  ./bourse api GET /api/v1/user/balances --key me.json",
         "Exit code 1 if it is rejected. docs/reference/rest.md lists all routes."})
 final class ApiCommand implements Callable<Integer> {
-    private static final String LOCAL = "http://127.0.0.1:8080";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Parameters(index = "0", paramLabel = "METHOD", description = "GET, POST or DELETE.")
@@ -39,20 +31,15 @@ final class ApiCommand implements Callable<Integer> {
     @Parameters(index = "2", arity = "0..1", paramLabel = "JSON", defaultValue = "{}", description = "Fields of a POST.")
     private String body;
 
-    @Option(names = "--key", paramLabel = "FILE",
-        description = "JSON with api_key and api_secret, as returned by POST /api/v1/users or written by ./bourse operator add.")
-    private Path keyFile;
-
-    @Option(names = "--url", paramLabel = "URL", description = "URL of the gateway. Default: the first reachable gateway in "
-        + HostFile.DEFAULT + ", if that file exists; otherwise " + LOCAL)
-    private String url;
+    @Mixin
+    private GatewayOptions gateway;
 
     @Override
     public Integer call() {
-        url = url == null ? defaultUrl() : url;
+        final String url = gateway.url();
         final RestClient.Answer answer;
         try {
-            answer = send(client());
+            answer = send(gateway.client());
         } catch (final JsonProcessingException e) {
             throw new StartupException("not a JSON object: " + e.getOriginalMessage(), e);
         } catch (final IOException | UncheckedIOException | IllegalArgumentException e) {
@@ -67,19 +54,6 @@ final class ApiCommand implements Callable<Integer> {
         return answer.isOk() ? 0 : 1;
     }
 
-    private static String defaultUrl() {
-        final Path installed = Path.of(HostFile.DEFAULT);
-        if (!Files.isReadable(installed)) {
-            return LOCAL;
-        }
-        try {
-            final List<String> urls = ConfigOption.operator(HostFile.read(installed)).gatewayUrls();
-            return urls.stream().filter(each -> HealthCheck.of(each).status() != 0).findFirst().orElse(urls.getFirst());
-        } catch (final IllegalArgumentException e) {
-            throw new StartupException(e.getMessage(), e);
-        }
-    }
-
     private RestClient.Answer send(final RestClient client) throws IOException {
         return switch (method) {
             case "GET" -> client.get(path);
@@ -91,20 +65,5 @@ final class ApiCommand implements Callable<Integer> {
             }
             default -> throw new StartupException("METHOD must be GET, POST or DELETE, not " + method);
         };
-    }
-
-    private RestClient client() throws IOException {
-        final RestClient unsigned = RestClient.anonymous(url);
-        if (keyFile == null) {
-            return unsigned;
-        }
-        if (!Files.isReadable(keyFile)) {
-            throw new StartupException("cannot read the key " + keyFile);
-        }
-        final JsonNode key = JSON.readTree(keyFile.toFile());
-        if (!key.has("api_key") || !key.has("api_secret")) {
-            throw new StartupException(keyFile + " has no api_key and api_secret");
-        }
-        return unsigned.signedBy(key.path("api_key").asText(), key.path("api_secret").asText());
     }
 }

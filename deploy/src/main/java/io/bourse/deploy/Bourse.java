@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         LoadCommand.class, SnapshotCommand.class, SqlCommand.class, ReconcileCommand.class, RebuildCommand.class,
         ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
         DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, DoctorCommand.class,
-        HelpCommand.class})
+        StressCommand.class, HelpCommand.class})
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */
     static final String LOG_CONFIGURATION_PROPERTY = "logback.configurationFile";

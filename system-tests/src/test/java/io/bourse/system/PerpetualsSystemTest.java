@@ -142,6 +142,15 @@ final class PerpetualsSystemTest {
         assertEquals(List.of(), chromium.closePages());
     }
 
+    @Test
+    void shouldRunAStressTest() throws IOException {
+        final Path key = Files.writeString(folder.resolve("key.json"), exchange.credentials().path(DemoSetup.OPERATOR)
+            .toString());
+        final String table = exchange.bourse("stress", "--url", exchange.url(), "--key", key.toString(), "--move", "-50").ok()
+            .output();
+        assertTrue(Pattern.compile("BTC_USDC-PERP +4\\d{4}").matcher(table).find(), table);
+    }
+
     /** It runs last, because it drops the history. */
     @Test
     @Order(Integer.MAX_VALUE)

@@ -13,8 +13,9 @@ import java.util.concurrent.Callable;
 /** Checks a host, before its roles start or while they run. */
 @Command(name = "doctor", mixinStandardHelpOptions = true,
     description = "Checks this host of an installation and says what to do: options, names, ports and MTU to the members, "
-        + "disk, shared memory, PostgreSQL, the clock, Redis, certificates, the nodes of the wallet, the master key, backups "
-        + "and the strict controls. It lists what you must keep besides the backups, and changes nothing.",
+        + "disk, shared memory, PostgreSQL, the clock, Redis, certificates, the nodes of the wallet, the master key, backups, "
+        + "the strict controls and the terms of perpetuals. "
+        + "It lists what you must keep besides the backups, and changes nothing.",
     footer = "%nThe exit code is 1 if a check fails, and otherwise 0.")
 public final class DoctorCommand implements Callable<Integer> {
     @Mixin
@@ -35,6 +36,7 @@ public final class DoctorCommand implements Callable<Integer> {
             new ServiceChecks(host, report).run();
             if (machine.hasReachedMember()) {
                 new ControlChecks(host, report).run();
+                new PerpetualChecks(report).run(host);
             }
             KeptItem.outsideBackupOfInstallation().stream().filter(item -> item.isOn(host)).forEach(item ->
                 report.remind("keep", "no backup has " + item.title() + "; keep a copy from " + item.placeInInstallation()));

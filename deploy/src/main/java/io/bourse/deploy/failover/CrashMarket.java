@@ -50,7 +50,7 @@ final class CrashMarket {
     }
 
     void open() throws IOException, InterruptedException {
-        setup.listPerpetual(Map.of("maker_fee_ppm", "0", "taker_fee_ppm", "0", "mark_clamp_bps", "0"));
+        setup.listPerpetual(Map.of("maker_fee_ppm", "0", "taker_fee_ppm", "0", "mark_clamp_bps", "0", "index_jump_bps", "0"));
         setup.fillFund(Long.toString(FUND));
         maker = trader("maker", LARGE_MARGIN, 1);
         final RestClient seller = trader("short", LARGE_MARGIN, 1);

@@ -32,7 +32,7 @@ public final class IndexOptions extends ClusterOptions {
     private Path apiSecretFile;
 
     @Option(names = "--interval-ms", defaultValue = "1000", paramLabel = "MS", description =
-        "Pause between two requests to one source, 100 to 5000 (default: ${DEFAULT-VALUE}).")
+        "Pause between two requests to one address, 100 to 5000 (default: ${DEFAULT-VALUE}).")
     private int intervalMs;
 
     @Override

@@ -1,23 +1,17 @@
 package io.bourse.deploy.index;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.bourse.config.ClusterOptions;
-import io.bourse.net.Deadline;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -28,20 +22,17 @@ import java.util.Objects;
  * @param url the address
  * @param price the JSON pointer to the price
  * @param time the JSON pointer to the time of the price, or null to use the time of the request
+ * @param requestsPerSecond the rate limit of its host, or null
  */
-record PriceSource(String market, int source, String url, String price, String time) {
+record PriceSource(
+    String market, int source, String url, String price, String time,
+    @JsonProperty("requests_per_second") Double requestsPerSecond) {
     static final Duration AGE_MAX = Duration.ofSeconds(10);
 
-    /** The longest wait of the index feeder for a source. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    /** The largest response of an index source, in bytes. */
-    private static final int BODY_BYTES_MAX = 1 << 20;
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
+    private static final double RATE_MIN = 0.2;
     private static final int NUMBER_MAX = 8;
     private static final int MILLISECOND_DIGITS = 13;
-    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private static final ObjectMapper JSON = JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-        .build();
 
     record Quotation(BigDecimal price, Instant time) {
     }
@@ -53,17 +44,21 @@ record PriceSource(String market, int source, String url, String price, String t
         HttpRequest.newBuilder(URI.create(url));
         require(price, "(/.*)?", "price must be a JSON pointer such as /data/0/last");
         require(Objects.requireNonNullElse(time, "/"), "/.*", "time must be a JSON pointer such as /data/0/ts");
+        if (requestsPerSecond != null && !(requestsPerSecond >= RATE_MIN)) {
+            throw new IllegalArgumentException("requests_per_second must be at least " + RATE_MIN);
+        }
     }
 
-    /** @throws IOException if the source is down or late, or has no current price */
-    Quotation fetch() throws IOException {
-        final Instant asked = Instant.now();
-        final HttpResponse<byte[]> response = Deadline.of(TIMEOUT, () -> HTTP.send(HttpRequest.newBuilder(URI.create(url))
-            .build(), HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), BODY_BYTES_MAX)));
-        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-            throw new IOException("it responds with the status " + response.statusCode());
-        }
-        final JsonNode body = parse(response.body());
+    /** The host and port, whose rate limit all its addresses share. */
+    String host() {
+        final URI uri = URI.create(url);
+        return uri.getHost().toLowerCase(Locale.ROOT) + ':' + uri.getPort();
+    }
+
+    /** @throws IOException if the reply has no current price */
+    Quotation read(final Venue.Reply reply) throws IOException {
+        final Instant asked = reply.asked();
+        final JsonNode body = reply.body();
         final Instant stated = time == null ? asked : time(body);
         if (stated.isAfter(Instant.now().plus(CLOCK_TOLERANCE))) {
             throw new IOException("its time is in the future; check the clock of this host");
@@ -88,14 +83,6 @@ record PriceSource(String market, int source, String url, String price, String t
             final BigDecimal number = positive(body, time);
             return Instant.ofEpochMilli(number.movePointRight(MILLISECOND_DIGITS - number.precision() + number.scale())
                 .longValue());
-        }
-    }
-
-    private static JsonNode parse(final byte[] body) throws IOException {
-        try {
-            return JSON.readTree(body);
-        } catch (final JsonProcessingException malformed) {
-            throw new IOException("its response is not JSON", malformed);
         }
     }
 

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -29,7 +30,7 @@ final class PriceSourceTest {
     @ParameterizedTest
     @ValueSource(strings = {"{'p':'12.5','t':SECONDS}", "{'p':12.5,'t':'SECONDS000'}", "{'p':1.25e1,'t':SECONDS000000000}",
         "{'p':12.5,'t':'ISO'}"})
-    void shouldReadThePriceAndAnyUsualTime(final String body) throws IOException {
+    void shouldReadThePriceAndAnyUsualTime(final String body) throws Exception {
         final Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         assertEquals(new PriceSource.Quotation(new BigDecimal("12.5"), time),
             fetch(200, body.replace("SECONDS", "" + time.getEpochSecond()).replace("ISO", time.toString())));
@@ -66,7 +67,7 @@ final class PriceSourceTest {
         return SourcesFile.read(Files.write(folder.resolve("sources.json"), text.replace('\'', '"').getBytes(encoding)));
     }
 
-    private static PriceSource.Quotation fetch(final int status, final String body) throws IOException {
+    private static PriceSource.Quotation fetch(final int status, final String body) throws IOException, InterruptedException {
         final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
             call.sendResponseHeaders(status, body.length());
             call.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
@@ -74,7 +75,8 @@ final class PriceSourceTest {
         });
         server.start();
         try {
-            return new PriceSource("A_B-PERP", 1, "http://127.0.0.1:" + server.getAddress().getPort(), "/p", "/t").fetch();
+            final String url = "http://127.0.0.1:" + server.getAddress().getPort();
+            return new PriceSource("A_B-PERP", 1, url, "/p", "/t", null).read(new Venue(Duration.ZERO).fetch(url));
         } finally {
             server.stop(0);
         }
