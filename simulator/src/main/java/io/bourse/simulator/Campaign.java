@@ -76,12 +76,15 @@ final class Campaign {
         }
         final String work = switch (subject) {
             case PROTOCOLS -> String.format(Locale.ROOT, "%,d requests and %,d reports", sum("request "), sum("report "));
+            case MARKET -> String.format(Locale.ROOT, "%,d trades and %,d forced fills", sum("trade"), sum("forced "));
             case WALLET -> String.format(Locale.ROOT, "%,d credits and %,d payments", sum("deposit CREDITED"),
                 sum("payment SETTLED"));
         };
-        return String.format(Locale.ROOT, "No violation in %,d faults, %s. The longest recovery took %.1f s.%n" +
+        final String recovery = subject == Subject.MARKET ? "" :
+            String.format(Locale.ROOT, " The longest recovery took %.1f s.", recoveryMs / 1e3);
+        return String.format(Locale.ROOT, "No violation in %,d faults, %s.%s%n" +
             "%,d simulated seconds took %.1f s, a ratio of %.0f.", faultCount, work,
-            recoveryMs / 1e3, simulatedMs / 1_000, realSeconds(), simulatedMs / 1e3 / realSeconds());
+            recovery, simulatedMs / 1_000, realSeconds(), simulatedMs / 1e3 / realSeconds());
     }
 
     private long sum(final String prefix) {
@@ -89,7 +92,7 @@ final class Campaign {
     }
 
     private String repeatCommand() {
-        return "./bourse simulate" + (subject == Subject.WALLET ? " --wallet" : "") + " --seed " + last.seed() + " --faults " +
-            faultsPerRun;
+        final String option = subject == Subject.PROTOCOLS ? "" : " --" + subject.name().toLowerCase(Locale.ROOT);
+        return "./bourse simulate" + option + " --seed " + last.seed() + " --faults " + faultsPerRun;
     }
 }

@@ -41,6 +41,8 @@ enum FaultKind {
     /** The index of the perpetual jumps, which liquidates positions. */
     INDEX_JUMPS(false),
     FEEDER_STOPPED(false),
+    /** The perpetual is reduce-only or isolated-only. */
+    PERPETUAL_RESTRICTED(false),
     /** The operator rotates the master key, restarts the gateways for it, and repeats a step that another fault interrupts. */
     KEY_ROTATED(true);
 

@@ -117,6 +117,7 @@ final class Faults {
             case MARKET_HALTED -> halt(scheduler.pick(List.of(Market.values())));
             case INDEX_JUMPS -> Active.until("the index", exchange.perpetual.jump());
             case FEEDER_STOPPED -> Active.until("the feeder", exchange.perpetual.stopFeeder());
+            case PERPETUAL_RESTRICTED -> Active.until("the perpetual", exchange.perpetual.restrict());
             case KEY_ROTATED -> rotation.isDone() ? rotateKey() : Optional.empty();
         };
     }

@@ -3,6 +3,10 @@ package io.bourse.simulator;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.OperatorRequests;
+import io.bourse.client.cluster.SafeguardRequests;
+import io.bourse.client.perpetual.PerpetualControls;
+import io.bourse.client.perpetual.PerpetualSafeguard;
+import io.bourse.client.perpetual.PerpetualSafeguards;
 import io.bourse.client.perpetual.PerpetualTerm;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.gateway.request.RequestErrors;
@@ -17,6 +21,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Lists the perpetual, gives customers their first margin, and feeds its index. */
 final class PerpetualOperator {
@@ -24,12 +29,15 @@ final class PerpetualOperator {
     /** The first is lost in a few trades, and the last lasts. */
     private static final List<Long> MARGINS = List.of(60_000L, 300_000L, 100_000_000L);
     private static final long FUND = 3_000;
+    private static final long KEY_ID = 7;
 
     private final Scheduler scheduler;
     private final Host host;
     private final ClusterRequests requests;
     private long jumpTicks;
     private int outageCount;
+    private SafeguardRequests controls;
+    private PerpetualTerms terms;
 
     PerpetualOperator(final Scheduler scheduler, final Host host, final ClusterRequests requests) {
         this.scheduler = scheduler;
@@ -50,8 +58,10 @@ final class PerpetualOperator {
                 case FUND_MAX_QUANTITY, FUND_SALE_MAX_QUANTITY, FUND_SALE_ALL_QUANTITY -> 30L;
             });
         }
-        RequestErrors.awaitOk(requests.perpetuals().list(definition, new PerpetualTerms(values, List.of(1),
-            List.of(new PerpetualTerms.Bracket(0, 50, 10_000), new PerpetualTerms.Bracket(500_000, 40, 12_000)))));
+        terms = new PerpetualTerms(values, List.of(1),
+            List.of(new PerpetualTerms.Bracket(0, 50, 10_000), new PerpetualTerms.Bracket(500_000, 40, 12_000)));
+        controls = requests.perpetuals().safeguards().join().orElseThrow();
+        RequestErrors.awaitOk(controls.list(definition, terms, safeguards(false)));
         host.threads().start(this::feed);
     }
 
@@ -78,6 +88,24 @@ final class PerpetualOperator {
         return () -> outageCount--;
     }
 
+    /** Keeps positions from growing in one of two ways, until the result is run. */
+    Runnable restrict() {
+        final int id = Market.PERPETUAL.id();
+        final Consumer<Boolean> restriction = scheduler.chance(0.5) ? isOn -> controls.setReduceOnly(id, isOn) :
+            isOn -> controls.change(id, new PerpetualControls.Change(terms, safeguards(isOn), host.timeNs() + INTERVAL_NS));
+        host.threads().start(() -> restriction.accept(true));
+        return () -> host.threads().start(() -> restriction.accept(false));
+    }
+
+    /** The waits are short, so that a jump of a few seconds reaches the fund and deleveraging. */
+    private static PerpetualSafeguards safeguards(final boolean isIsolatedOnly) {
+        final Map<PerpetualSafeguard, Long> values = new EnumMap<>(PerpetualSafeguards.proposed(MARGINS.getLast()).values());
+        values.put(PerpetualSafeguard.REOPEN_MS, 2_000L);
+        values.put(PerpetualSafeguard.LIQUIDATION_WAIT_MS, 1_000L);
+        values.put(PerpetualSafeguard.ISOLATED_ONLY, isIsolatedOnly ? 1L : 0L);
+        return new PerpetualSafeguards(values, List.of(KEY_ID));
+    }
+
     private void change(final long accountId, final MarginAction action, final int subjectId, final long value) {
         RequestErrors.awaitOk(requests.perpetuals().change(accountId, new MarginChange(action, subjectId, value,
             JdkCalls.randomUUID())));
@@ -86,7 +114,7 @@ final class PerpetualOperator {
     private void feed() {
         while (true) {
             if (outageCount == 0) {
-                requests.perpetuals().observe(Market.PERPETUAL.id(), 0, Workload.MIDDLE + jumpTicks,
+                controls.observe(Market.PERPETUAL.id(), 0, KEY_ID, Workload.MIDDLE + jumpTicks,
                     TimeUnit.MILLISECONDS.toNanos(host.timeMs()));
             }
             host.sleep(INTERVAL_NS);

@@ -7,6 +7,7 @@ import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.loader.Run;
 import io.bourse.simulator.loader.Simulator;
 import io.bourse.simulator.loader.Subject;
+import io.bourse.simulator.market.MarketSimulation;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
@@ -29,6 +30,7 @@ public record Runs(Subject subject) implements Simulator {
                 Users.createMasterKey(folder.resolve(Exchange.MASTER_KEY));
                 return switch (subject) {
                     case PROTOCOLS -> new Simulation(scheduler, folder).run(seed, faultCount);
+                    case MARKET -> MarketSimulation.run(scheduler, seed, faultCount);
                     case WALLET -> new WalletSimulation(scheduler, folder).run(seed, faultCount);
                 };
             } finally {

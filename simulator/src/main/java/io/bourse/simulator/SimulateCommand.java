@@ -40,6 +40,10 @@ public final class SimulateCommand implements Callable<Integer> {
         description = "Tests deposits and withdrawals with the wallet on a simulated chain, instead of orders.")
     private boolean isWallet;
 
+    @Option(names = "--market",
+        description = "Tests what perpetuals do to customers in crashes, outages and attacks, instead of the protocols.")
+    private boolean isMarket;
+
     @Option(names = "--json", description = "Prints the result as one JSON object. Progress goes to the standard error.")
     private boolean isJson;
 
@@ -66,9 +70,12 @@ public final class SimulateCommand implements Callable<Integer> {
         if (!(minutes >= 0) || Double.isInfinite(minutes)) {
             throw new ParameterException(spec.commandLine(), "--minutes must be 0 or more, not " + minutes + ".");
         }
+        if (isWallet && isMarket) {
+            throw new ParameterException(spec.commandLine(), "Give only one of --wallet and --market.");
+        }
         final PrintWriter out = spec.commandLine().getOut();
         final PrintWriter err = spec.commandLine().getErr();
-        final Subject subject = isWallet ? Subject.WALLET : Subject.PROTOCOLS;
+        final Subject subject = isWallet ? Subject.WALLET : isMarket ? Subject.MARKET : Subject.PROTOCOLS;
         final Simulator simulator = Simulator.load(subject, Map.of());
         final Campaign campaign = new Campaign(subject, faultCount);
         do {

@@ -5,5 +5,7 @@ public enum Subject {
     /** Orders through all four protocols. */
     PROTOCOLS,
     /** Deposits and withdrawals through the wallet. */
-    WALLET
+    WALLET,
+    /** What perpetuals do to customers in crashes, outages and attacks. */
+    MARKET
 }

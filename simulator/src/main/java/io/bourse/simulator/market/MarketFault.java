@@ -1,0 +1,17 @@
+package io.bourse.simulator.market;
+
+/** What happens to a market. */
+enum MarketFault {
+    CRASH(true), GAP(true), WRONG_SOURCE(true), STOLEN_KEY(true), SOURCE_DOWN(false), FEED_DOWN(false), THIN_BOOK(false),
+    MAKERS_GONE(false), HALT(false), AUCTION(false), RESTORE(false), ACCOUNT_BLOCKED(false), STORAGE_LOW(false),
+    NARROW_RANGE(false), REDUCE_ONLY(false), CUSTOMER_LIMITED(false), DELISTING(false), QUIET_HOUR(false),
+    /** The price gaps while the other market has no index. */
+    GAP_BESIDE_OUTAGE(true);
+
+    /** Whether it can move the index. */
+    final boolean movesIndex;
+
+    MarketFault(final boolean movesIndex) {
+        this.movesIndex = movesIndex;
+    }
+}
