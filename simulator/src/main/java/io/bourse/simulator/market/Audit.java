@@ -16,6 +16,9 @@ final class Audit {
     /** By then, a reopening and the wait for the book are over. */
     private static final int BANKRUPT_SECONDS_MAX = 20;
 
+    /** What the funds had when they last held no position. Fees of earlier attempts must not hide the gain of a later one. */
+    long settledFunds;
+
     private final Map<List<Long>, Integer> bankruptSeconds = new HashMap<>();
     private final Venue venue;
     private final BiConsumer<Finding, String> findings;
@@ -26,7 +29,7 @@ final class Audit {
     }
 
     /** Money is conserved, so whatever a group has not won from other traders is missing in the funds or owed by a bankrupt. */
-    void checkFunds(final List<TruePrice> prices, final long paidIn) {
+    void checkFunds(final List<TruePrice> prices) {
         long left = 0;
         for (final int id : Venue.MARKETS) {
             final MarketView market = venue.market(id);
@@ -36,8 +39,11 @@ final class Audit {
             left += Math.min(0, wallet.equity()) + wallet.positions().stream().mapToLong(it -> Math.min(0, it.isolatedEquity()))
                 .sum();
         }
-        if (left < paidIn) {
-            findings.accept(Finding.FUND_DRAINED, "the funds have lost " + (paidIn - left) + " at a constant price");
+        if (left < settledFunds) {
+            findings.accept(Finding.FUND_DRAINED, "the funds have lost " + (settledFunds - left) + " at a constant price");
+        }
+        if (Venue.MARKETS.stream().allMatch(id -> venue.market(id).fund().lots() == 0)) {
+            settledFunds = left;
         }
     }
 

@@ -75,8 +75,8 @@ public final class MarketSimulation {
     /** Returns the number of faults that it has injected. */
     int run(final int faultCount) {
         venue.open(outcomes, fund);
-        stayQuiet(CALMING_SECONDS);
-        prices.getFirst().move(scheduler.pick(List.of(-0.12, 0.0)));
+        stayQuiet(2 * CALMING_SECONDS);
+        prices.getFirst().move(scheduler.pick(List.of(-0.25, -0.12, 0.2)));
         stayQuiet(CALMING_SECONDS);
         live(15);
         final List<MarketFault> kinds = Stream.of(MarketFault.values()).filter(it -> !isConstant || !it.movesIndex).toList();
@@ -149,10 +149,12 @@ public final class MarketSimulation {
     private Runnable backUp() {
         final StoredState backup = new StoredState();
         venue.engine.accept(backup);
+        final long settledFunds = audit.settledFunds;
         return () -> {
             scheduler.trace().note(Trace.FAULT, "the backup is restored");
             venue.pass(15);
             venue.restore(backup);
+            audit.settledFunds = settledFunds;
             endAfter(10, () -> Venue.MARKETS.forEach(market -> venue.setState(market, InstrumentState.TRADING)));
         };
     }
@@ -196,7 +198,7 @@ public final class MarketSimulation {
             }
             audit.checkBankrupts();
             if (isConstant) {
-                audit.checkFunds(prices, Venue.MARKETS.size() * fund);
+                audit.checkFunds(prices);
             }
         }
     }
