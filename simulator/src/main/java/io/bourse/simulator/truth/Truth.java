@@ -1,5 +1,6 @@
 package io.bourse.simulator.truth;
 
+import io.bourse.client.OrderTypes;
 import io.bourse.schema.BalanceChangedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
 import io.bourse.schema.CloseReason;
@@ -13,6 +14,7 @@ import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderTriggeredDecoder;
+import io.bourse.schema.OrderType;
 import io.bourse.schema.PositionCause;
 import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
@@ -50,6 +52,7 @@ public final class Truth {
     private final Map<Integer, List<Long>> bookHashes = new HashMap<>();
     private final Scheduler scheduler;
     private final Attempts attempts;
+    private int perpetualId;
     private long eventSequence;
     private long timeNs;
 
@@ -165,6 +168,7 @@ public final class Truth {
     }
 
     private void onPosition(final PositionChangedDecoder event) {
+        perpetualId = Math.max(perpetualId, event.instrumentId());
         final TrueAccount account = account(event.accountId());
         final TrueAccount.Position before = account.position;
         account.position = event.instrumentId() == 0 ? new TrueAccount.Position(before.lots(), before.cost(),
@@ -227,13 +231,16 @@ public final class Truth {
     }
 
     private void onAmended(final OrderAmendedDecoder event) {
+        final TrueOrder order = orders.get(event.orderId());
+        final OrderType type = OrderTypes.withLimit(OrderType.valueOf(order.now().get(Fact.TYPE).toString()), event.priceTicks());
         change(event.orderId(), ReportKind.AMENDED, event.reportNumber(),
-            new Facts().with(Fact.PRICE, event.priceTicks()).with(Fact.QUANTITY, event.quantityLots())
+            new Facts().with(Fact.PRICE, event.priceTicks()).with(Fact.QUANTITY, event.quantityLots()).with(Fact.TYPE, type)
                 .with(Fact.NET_QUANTITY, event.executedLots() + event.remainingLots()).with(Fact.REMAINING, event.remainingLots())
                 .with(Fact.CLIENT_ORDER_ID, PackedAscii.unpack(event.clientOrderId())), new Facts(), null);
-        final TrueOrder order = orders.get(event.orderId());
-        // The engine fits these orders to the position.
-        if (!order.now().hasFlag(OrderFlag.REDUCE_ONLY) && !order.now().hasFlag(OrderFlag.CLOSE_POSITION)) {
+        // The engine moves the triggered stops of a perpetual, and fits reducing orders to the position.
+        final boolean mayBeMoved = order.triggeredNs() != 0 && account(order.accountId()).position.lots() != 0 &&
+            order.now().number(Fact.MARKET) == perpetualId;
+        if (!mayBeMoved && !order.now().hasFlag(OrderFlag.REDUCE_ONLY) && !order.now().hasFlag(OrderFlag.CLOSE_POSITION)) {
             onRequested(Attempts.Effect.AMENDMENT, order);
         }
     }
