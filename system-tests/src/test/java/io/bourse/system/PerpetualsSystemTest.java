@@ -151,6 +151,22 @@ final class PerpetualsSystemTest {
         assertTrue(Pattern.compile("BTC_USDC-PERP +4\\d{4}").matcher(table).find(), table);
     }
 
+    @Test
+    void shouldNameTheUnsafeTermsOfTheDemo() throws IOException {
+        final Path config = Files.writeString(folder.resolve("bourse.conf"), """
+            [operator]
+            host = 127.0.0.1
+            cluster-hosts = 127.0.0.1
+            cluster-port-base = %d
+            principal-key-file = none
+            gateway-urls = %s
+            """.formatted(exchange.clusterPortBase(), exchange.url()));
+        final String said = exchange.bourse("doctor", "--config", config.toString()).output();
+        assertEquals(List.of("has fewer than three sources", "lets one source set the index",
+            "lets one feeder key set the index"),
+            Pattern.compile("BTC_USDC-PERP ([^:]+):").matcher(said).results().map(it -> it.group(1)).toList(), said);
+    }
+
     /** It runs last, because it drops the history. */
     @Test
     @Order(Integer.MAX_VALUE)

@@ -176,7 +176,10 @@ final class ReleasedDataSystemTest {
             killed.down();
             assertStoreRestores(running);
             present(restored, "cluster", "restore", "--from", backup(running).toString()).ok();
-            assertOpens(restored, atKill);
+            restored.up();
+            stored.assertWhole(restored, atKill);
+            StoredPerpetual.assertHaltedAndOpen(restored);
+            stored.assertTradesOn(restored);
             restored.down();
 
             startEarlier(running);

@@ -74,6 +74,13 @@ final class StoredPerpetual implements StoredExchange.Part {
         }
     }
 
+    /** What an operator finds and does after a restore. */
+    static void assertHaltedAndOpen(final ExchangeProcess exchange) {
+        Await.until("the halt of the perpetual", PATIENCE, () ->
+            "HALT".equals(exchange.operator().get(API + "/perpetuals?symbol=" + MARKET).ok().json().at("/0/state").asText()));
+        exchange.operator().post(API + "/admin/markets/" + MARKET + "/state", Map.of("state", "TRADING")).ok();
+    }
+
     private RestClient trader(final ExchangeProcess exchange, final String margin) {
         final RestClient user = RestClient.anonymous(exchange.url()).newUser();
         user.post(API + "/user/deposit", Map.of("asset", "USDC", "quantity", margin, "idempotency_key", "in")).ok();

@@ -36,8 +36,8 @@ public final class DoctorCommand implements Callable<Integer> {
             new ServiceChecks(host, report).run();
             if (machine.hasReachedMember()) {
                 new ControlChecks(host, report).run();
-                new PerpetualChecks(report).run(host);
             }
+            new PerpetualChecks(report).run(host);
             KeptItem.outsideBackupOfInstallation().stream().filter(item -> item.isOn(host)).forEach(item ->
                 report.remind("keep", "no backup has " + item.title() + "; keep a copy from " + item.placeInInstallation()));
         } catch (final IllegalArgumentException wrong) {

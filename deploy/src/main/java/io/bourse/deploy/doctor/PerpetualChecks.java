@@ -36,7 +36,7 @@ final class PerpetualChecks {
         }
     }
 
-    void run(final RestClient gateway) {
+    private void run(final RestClient gateway) {
         final RestClient.Answer perpetuals = gateway.get("/api/v1/perpetuals");
         final RestClient.Answer markets = gateway.get("/api/v1/markets?with_perpetuals=true");
         if (!perpetuals.isOk() || !markets.isOk()) {

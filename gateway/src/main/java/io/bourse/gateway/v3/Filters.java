@@ -9,6 +9,7 @@ import io.bourse.gateway.request.RequestErrors;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
+import io.bourse.wire.OrderFlag;
 
 import java.math.BigDecimal;
 
@@ -28,13 +29,26 @@ final class Filters {
         require(order.quantityLots() % instrument.quantityStepLots() == 0, ResultCode.QUANTITY_OFF_STEP);
         final BigDecimal notional = notional(form);
         if (notional.signum() != 0) {
-            require(notional.compareTo(quote(instrument, instrument.minNotional())) >= 0, ResultCode.NOTIONAL_BELOW_MINIMUM);
+            final long minimum = order.flags().contains(OrderFlag.REDUCE_ONLY) ? 0 : instrument.minNotional();
+            require(notional.compareTo(quote(instrument, minimum)) >= 0, ResultCode.NOTIONAL_BELOW_MINIMUM);
             require(notional.compareTo(quote(instrument, instrument.maxNotional())) <= 0, ResultCode.NOTIONAL_ABOVE_MAXIMUM);
         }
         final boolean isLimit = order.type() == OrderType.LIMIT || order.type() == OrderType.LIMIT_MAKER;
         if (isLimit && order.priceTicks() != 0 && instrument.rules().get(InstrumentRule.PRICE_BAND_BASIS_POINTS) != 0) {
-            RequestErrors.requireOk(cluster.checkPrice(instrument.instrumentId(), order.priceTicks()).join());
+            final ResultCode code = cluster.checkPrice(instrument.instrumentId(), order.priceTicks()).join();
+            if (code != ResultCode.PRICE_OUTSIDE_BAND || !isExemptFromBand(cluster, form)) {
+                RequestErrors.requireOk(code);
+            }
         }
+    }
+
+    /** The query has no side, but the band of a perpetual bounds only buys above the mark price and sells below it. */
+    private static boolean isExemptFromBand(final ClusterRequests cluster, final OrderForm form) {
+        if (!form.instrument().isPerpetual()) {
+            return false;
+        }
+        final long markTicks = cluster.perpetuals().market(form.instrument().instrumentId()).join().mark().markTicks();
+        return form.side() == Side.BUY ? form.order().priceTicks() <= markTicks : form.order().priceTicks() >= markTicks;
     }
 
     /** 0 if it depends on the market. */
