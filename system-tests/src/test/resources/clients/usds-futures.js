@@ -38,6 +38,7 @@ await run({
   },
   async orders() {
     await rest.testOrder(BID);
+    await rest.testOrder({ ...BID, price: 20000 });
     const { orderId } = await data(socket.newOrder({ ...BID, newClientOrderId: 'one' }));
     assert.equal(Number((await data(rest.modifyOrder({ symbol, orderId, side: 'BUY', quantity: 0.002, price: 80_001 }))).price), 80_001);
     has(await data(rest.queryOrder({ symbol, origClientOrderId: 'one' })), 'updateTime status clientOrderId orderId');

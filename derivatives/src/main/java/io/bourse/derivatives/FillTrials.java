@@ -123,7 +123,7 @@ final class FillTrials {
         if (!market.terms.allows(notional, position.leverage)) {
             return CloseReason.POSITION_LIMIT;
         }
-        if (!positions.fitsFamily(position.account(), market, notional)) {
+        if (!positions.fitsFamily(position.account(), position, notional)) {
             return CloseReason.POSITION_LIMIT;
         }
         final long ownMargin = position.positionMargin();

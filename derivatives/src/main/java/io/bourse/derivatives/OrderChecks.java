@@ -1,6 +1,5 @@
 package io.bourse.derivatives;
 
-import io.bourse.engine.Account;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderIntent;
@@ -88,15 +87,11 @@ final class OrderChecks {
         if (!market.terms.allows(after, position.leverage)) {
             return RejectReason.POSITION_ABOVE_BRACKET;
         }
-        if (hasFurtherCaps(position, it.account) && !positions.fitsFamily(it.account, market, after)) {
+        if (market.isGuarded() && !positions.fitsFamily(it.account, position, after)) {
             return RejectReason.POSITION_ABOVE_BRACKET;
         }
         final long rise = Math.ceilDiv(after, position.leverage) - Math.ceilDiv(before, position.leverage);
         return checkAvailable(position, rise + openLoss);
-    }
-
-    private static boolean hasFurtherCaps(final Position position, final Account account) {
-        return position.notionalMax != 0 || account.master().nextOfFamily() != null && position.market.isGuarded();
     }
 
     private static RejectReason checkAvailable(final Position position, final long needed) {

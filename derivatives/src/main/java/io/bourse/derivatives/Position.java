@@ -105,6 +105,10 @@ final class Position {
         return safeTicks == 0 ? 0 : openLoss(lots, safeTicks);
     }
 
+    long capped(final long cap) {
+        return notionalMax == 0 ? cap : Math.min(cap, notionalMax);
+    }
+
     /** Whether it is a cross position in a market that allows only isolated ones. */
     boolean lacksIsolation() {
         return market.safeguards.get(Safeguard.ISOLATED_ONLY) != 0 && !isIsolated();

@@ -102,16 +102,16 @@ final class Positions {
         return count < SHARED_MAX ? null : RejectReason.LIMIT_REACHED;
     }
 
-    /** Whether the family of an account stays within its caps if that account holds a notional in a market. */
-    boolean fitsFamily(final Account account, final Market market, final long notional) {
-        long cap = market.terms.get(Term.NOTIONAL_MAX);
+    /** Whether the family of an account stays within its caps if the account's own position has this notional. */
+    boolean fitsFamily(final Account account, final Position own, final long notional) {
+        long cap = own.capped(own.market.terms.get(Term.NOTIONAL_MAX));
         long sum = notional;
         for (Account member = account.master(); member != null; member = member.nextOfFamily()) {
-            final Trader trader = trader(member.accountId());
-            final Position position = trader == null ? null : trader.position(market);
-            if (position != null) {
-                sum += member == account ? 0 : position.notional();
-                cap = position.notionalMax == 0 ? cap : Math.min(cap, position.notionalMax);
+            final Trader trader = member == account ? null : trader(member.accountId());
+            final Position other = trader == null ? null : trader.position(own.market);
+            if (other != null) {
+                sum += other.notional();
+                cap = other.capped(cap);
             }
         }
         return sum <= cap;

@@ -78,7 +78,7 @@ final class MarginChecks {
 
     /** Whether it is a stop that must stay in force until it has closed its lots. */
     boolean isProtectiveStop(final Order order) {
-        return isGuarded(order.instrument) && order.orderType.isStop() && order.protectsPosition();
+        return order.orderType.isStop() && isGuarded(order.instrument) && order.protectsPosition();
     }
 
     /** The limit of such a stop, on the price step. It stays clear of prices at which the stop would expire. */

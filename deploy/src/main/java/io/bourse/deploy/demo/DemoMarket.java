@@ -34,7 +34,7 @@ public record DemoMarket(
     /** The perpetual. Its definition has the fields of {@code POST /api/v1/admin/perpetuals}. */
     public static final DemoMarket PERPETUAL = new DemoMarket("BTC_USDC-PERP", "BTC", "USDC", 1, 3, 950_000, 500, Map.of(
         "base", "BTC", "quote", "USDC", "tick_size", "0.1", "step_size", "0.001", "price", "95000", "source_weights", "1",
-        "resume_ms", "0", "maker_fee_ppm", "200", "taker_fee_ppm", "500"));
+        "resume_ms", "0", "maker_fee_ppm", "200", "taker_fee_ppm", "500", "price_band_bps", "5000"));
 
     private static final int MAKER_FEE_PPM = 200;
     private static final int TAKER_FEE_PPM = 500;
