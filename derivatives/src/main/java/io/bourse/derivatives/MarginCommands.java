@@ -112,7 +112,7 @@ final class MarginCommands {
             return RejectReason.POSITION_NOT_EMPTY;
         }
         if (!isIsolated && market.safeguards.get(Safeguard.ISOLATED_ONLY) != 0) {
-            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+            return RejectReason.NO_ISOLATED_POSITION;
         }
         return configure(account, position, position.leverage, isIsolated);
     }

@@ -52,7 +52,7 @@ final class OrderChecks {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }
         if (position.lacksIsolation() && !onlyCloses) {
-            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+            return RejectReason.NO_ISOLATED_POSITION;
         }
         return it.isWaiting ? null : checkExposure(position, it);
     }

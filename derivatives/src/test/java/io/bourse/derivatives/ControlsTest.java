@@ -86,9 +86,9 @@ class ControlsTest {
     void shouldLetOnlyIsolatedPositionsGrow() {
         openLong(desk, 5_000_00, 20, 10);
         ok(desk.set(1, Safeguard.ISOLATED_ONLY, 1));
-        assertEquals(RejectReason.NOT_ALLOWED_ON_PERPETUAL, desk.order(1, 1, 1, 100_00));
+        assertEquals(RejectReason.NO_ISOLATED_POSITION, desk.order(1, 1, 1, 100_00));
         ok(desk.isolate(MAKER, 1, true));
-        assertEquals(RejectReason.NOT_ALLOWED_ON_PERPETUAL, desk.isolate(MAKER, 1, false));
+        assertEquals(RejectReason.NO_ISOLATED_POSITION, desk.isolate(MAKER, 1, false));
         desk.trade(MAKER, 1, 1, 10, 100_00);
     }
 

@@ -94,7 +94,7 @@ final class NaiveExchange {
             return RejectReason.POSITION_NOT_EMPTY;
         }
         if (!isIsolated && m.safeguards.get(Safeguard.ISOLATED_ONLY) == 1) {
-            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+            return RejectReason.NO_ISOLATED_POSITION;
         }
         books.isIsolated[a][m.id] = isIsolated;
         return m.state == InstrumentState.DELISTED ? RejectReason.INSTRUMENT_NOT_TRADING : null;

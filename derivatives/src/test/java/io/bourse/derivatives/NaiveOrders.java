@@ -168,7 +168,7 @@ final class NaiveOrders {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }
         if (!closes && books.lacksIsolation(it.account, it.market)) {
-            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+            return RejectReason.NO_ISOLATED_POSITION;
         }
         final long price = it.price != 0 ? it.price : makers(it).stream().mapToLong(maker -> maker.price).findFirst()
             .orElse(it.market.mark);

@@ -139,7 +139,7 @@ public enum RejectReason {
     IN_LIQUIDATION(83),
     /** The margin mode can change only while there is neither a position nor an open order in the market. */
     POSITION_NOT_EMPTY(84),
-    /** Margin can be added to or removed from an open isolated position only. */
+    /** Margin can be added to or removed from an open isolated position only, and some markets have no cross margin. */
     NO_ISOLATED_POSITION(85),
     /** The time of the observation is in the future, or not later than that of the previous one. */
     INVALID_PRICE_TIME(86),

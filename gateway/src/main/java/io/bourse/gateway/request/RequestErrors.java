@@ -200,7 +200,7 @@ public final class RequestErrors {
             case INVALID_ORDER_FLAGS ->
                 "Reduce-only, close-position and a trigger on the mark price need a perpetual and a suitable order type.";
             case NOT_ALLOWED_ON_PERPETUAL -> "A perpetual has no order lists, icebergs or orders by amount, and some rules of " +
-                "spot markets do not apply to it. One with the term isolated_only has no cross margin.";
+                "spot markets do not apply to it.";
             case INSUFFICIENT_MARGIN ->
                 "The available margin is too small. Transfer money to the futures wallet, or ask for less.";
             case REDUCE_ONLY_REJECTED ->
@@ -212,7 +212,8 @@ public final class RequestErrors {
             case IN_LIQUIDATION -> "The account is being liquidated, and can only close positions or add margin.";
             case POSITION_NOT_EMPTY ->
                 "The margin mode can change only while there is neither a position nor an open order in the market.";
-            case NO_ISOLATED_POSITION -> "Margin can be added to or removed from an open isolated position only.";
+            case NO_ISOLATED_POSITION -> "Margin can be added to or removed from an open isolated position only. " +
+                "A market with the term isolated_only has no cross margin.";
             case INVALID_PRICE_TIME ->
                 "The time of the observation is in the future, or not later than that of the previous one.";
             case FUND_IN_DEFICIT ->
