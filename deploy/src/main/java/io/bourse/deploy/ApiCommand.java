@@ -32,7 +32,7 @@ final class ApiCommand implements Callable<Integer> {
     private String body;
 
     @Mixin
-    private GatewayOptions gateway;
+    private RestOptions gateway;
 
     @Override
     public Integer call() {

@@ -31,7 +31,7 @@ final class StressCommand implements Runnable {
     private String brackets;
 
     @Mixin
-    private GatewayOptions gateway;
+    private RestOptions gateway;
 
     @Override
     public void run() {

@@ -19,8 +19,7 @@ final class InsuranceFund {
 
     /**
      * The worst price at which the fund sells lots that it has got at a price. It gives away its discount, and beyond that only
-     * as
-     * much as the index has moved against them. Traders cannot move the index, so they cannot make the fund sell at a loss.
+     * as much as the index has moved against them. Traders cannot move the index, so they cannot make the fund sell at a loss.
      */
     static long worstTicks(final Position position, final long entryDistanceTicks) {
         final Market market = position.market;

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The gateway and the key of a command that uses the REST interface. */
-final class GatewayOptions {
+final class RestOptions {
     private static final String LOCAL = "http://127.0.0.1:8080";
 
     @Option(names = "--key", paramLabel = "FILE",
