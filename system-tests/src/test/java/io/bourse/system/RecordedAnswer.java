@@ -51,6 +51,9 @@ final class RecordedAnswer {
     }
 
     private static void compare(final String path, final JsonNode recorded, final JsonNode actual, final List<String> found) {
+        if (path.endsWith("requires") && requiresFewerOptions(recorded.asText(), actual)) {
+            return;
+        }
         if (recorded.isObject() && actual.isObject()) {
             recorded.properties().forEach(
                 field -> compare(path + "/" + field.getKey(), field.getValue(), actual.path(field.getKey()), found));
@@ -78,5 +81,13 @@ final class RecordedAnswer {
 
     private static JsonNode typeOf(final JsonNode value) {
         return NODES.textNode(TYPE + value.getNodeType());
+    }
+
+    /** A command line of a release still works if one of its options has become optional. */
+    private static boolean requiresFewerOptions(final String recorded, final JsonNode actual) {
+        final List<String> required = List.of(actual.asText().split(" "));
+        final List<String> kept = new ArrayList<>(List.of(recorded.split(" ")));
+        kept.removeIf(word -> word.startsWith("--") && !required.contains(word));
+        return actual.isTextual() && kept.equals(required);
     }
 }
