@@ -4,6 +4,8 @@ import io.bourse.derivatives.PositionChange.Cause;
 import io.bourse.engine.AccountBlock;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CloseReason;
+import io.bourse.engine.InstrumentChange;
+import io.bourse.engine.InstrumentRule;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Limit;
 import io.bourse.engine.Order;
@@ -110,6 +112,26 @@ class ProtectionTest {
             desk.run(1, it -> desk.engine.amendOrder(it, id, ClientOrderId.NONE, 50_00, 10)));
         ok(desk.order(1, stop(1, -10, 50_00, 50_00)));
         desk.trade(MAKER, SHORT, 1, 1, 50_00);
+        assertEquals(List.of(98_00L), limits());
+    }
+
+    @Test
+    void shouldKeepATriggeredStopThatIsAmendedBeyondAnExpiringBand() {
+        final InstrumentChange band = new InstrumentChange();
+        band.instrumentId = 1;
+        band.set(InstrumentRule.PRICE_BAND_BASIS_POINTS, 1_000);
+        band.set(InstrumentRule.PRICE_BAND_MODE, 1);
+        ok(desk.run(0, it -> desk.engine.markets().changeInstrument(it, band)));
+        openLong(desk, 1_000_00, 20, 10);
+        ok(desk.order(1, stop(1, -9, 99_00, 98_00)));
+        final long id = desk.subjectId;
+        desk.trade(MAKER, SHORT, 1, 1, 99_00);
+
+        assertEquals(RejectReason.PRICE_OUTSIDE_BAND,
+            desk.run(1, it -> desk.engine.amendOrder(it, id, ClientOrderId.NONE, 85_00, 9)));
+        desk.index(115_00);
+        ok(desk.run(1, it -> desk.engine.amendOrder(it, id, ClientOrderId.NONE, 98_00, 10)));
+
         assertEquals(List.of(98_00L), limits());
     }
 

@@ -93,8 +93,7 @@ final class Amendments {
         final Order order, final long priceTicks, final long remainingLots, final long lockAmount) {
         final Instrument instrument = order.instrument;
         final boolean changesPrice = priceTicks != order.priceTicks;
-        if (changesPrice && instrument.refusesLimit(priceTicks) &&
-            !margins.isExemptFromBand(instrument, order.side, priceTicks)) {
+        if (changesPrice && isRefusedByBand(order, priceTicks)) {
             return RejectReason.PRICE_OUTSIDE_BAND;
         }
         final long unit = instrument.quoteUnitsPerTickLot;
@@ -116,5 +115,15 @@ final class Amendments {
             return margins.checkAmend(order, priceTicks, remainingLots);
         }
         return lockAmount > order.available() ? RejectReason.INSUFFICIENT_BALANCE : null;
+    }
+
+    /** A band that expires orders would end a stop that protects a position, so it rejects the amend of such a stop instead. */
+    private boolean isRefusedByBand(final Order order, final long priceTicks) {
+        final Instrument instrument = order.instrument;
+        if (margins.isExemptFromBand(instrument, order.side, priceTicks)) {
+            return false;
+        }
+        return margins.isProtectiveStop(order) ? PriceBand.isOutside(instrument, priceTicks) :
+            instrument.refusesLimit(priceTicks);
     }
 }

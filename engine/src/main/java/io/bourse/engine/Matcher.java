@@ -102,7 +102,7 @@ final class Matcher implements BookListener {
 
     private boolean isBanded(final Order order) {
         return order.instrument.priceBandMode == PriceBand.EXPIRE && !margins.isForced(order) &&
-            !margins.isExemptFromBand(order.instrument, order.side, order.priceTicks);
+            !margins.isProtectiveStop(order) && !margins.isExemptFromBand(order.instrument, order.side, order.priceTicks);
     }
 
     private void takeOut(final Order order, final long priceTicks, final long quantityLots, final long lockAmount) {
