@@ -59,11 +59,8 @@ final class MarkPrice {
         }
     }
 
-    /** Fixes the mark for ever. */
+    /** Fixes the mark for ever. The former mark stays, because a move of this second may not have been reviewed yet. */
     void settle(final Market market, final long nowNs) {
-        if (market.isGuarded()) {
-            formerMarkTicks = markTicks;
-        }
         markTicks = settlementTicks(market, nowNs);
         isStale = false;
     }

@@ -49,6 +49,17 @@ class ControlsTest {
     }
 
     @Test
+    void shouldKeepTheLossInAMarketThatGapsInTheSecondOfItsDelisting() {
+        openLong(desk, 6_000_00, 20, 900);
+        desk.trade(1, SHORT, 2, 100, 100_00);
+        ok(delist(1, 0));
+
+        desk.index(80_00, 100_00);
+
+        assertEquals(List.of(FUND - 12_000_00, FUND), List.of(desk.market(1).fund().equity(), desk.market(2).fund().equity()));
+    }
+
+    @Test
     void shouldShareADeficitEquallyWhoeverLeavesFirst() {
         ok(desk.payFund(1, -FUND));
         for (final long rich : List.of(MAKER, SHORT)) {

@@ -183,7 +183,6 @@ final class NaiveMarket {
     }
 
     void settle() {
-        formerMark = mark;
         mark = defect == Defect.SETTLES_AT_MARK ? mark : settlement();
         isStale = false;
     }
