@@ -108,8 +108,12 @@ begin
         fetch blocks into b;
         exit when not found;
         return query select account, b.layout, b.words, b.records;
-        order_count := order_count - (select count(*) from unpack_orders(account, b.layout, b.words, b.records)
-            where (instrument = 0 or instrument_id = instrument) and order_id >= from_id and order_id < behind_id);
+        if instrument = 0 and b.first_id >= from_id and b.last_id < behind_id then
+            order_count := order_count - length(b.records) / (b.layout::bigint[])[1];
+        else
+            order_count := order_count - (select count(*) from unpack_orders(account, b.layout, b.words, b.records)
+                where (instrument = 0 or instrument_id = instrument) and order_id >= from_id and order_id < behind_id);
+        end if;
     end loop;
     close blocks;
 end
