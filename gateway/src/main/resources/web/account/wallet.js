@@ -44,13 +44,12 @@ function currency() {
 
 /**
  * The price of an asset by the last trades of at most two markets; 0 if there is none. It is only for an estimate.
- * @type {(asset: string, unit: string, hops?: number) => number}
+ * @type {(asset: string, unit: string, markets: Row[], hops?: number) => number}
  */
-function priceOf(asset, unit, hops = 2) {
-  const spotFirst = [...new Set([...spotMarkets(), ...state.markets])];
-  const routes = (/** @type {number} */ left) => spotFirst.map((/** @type {Row} */ { symbol, base, quote }) => {
+function priceOf(asset, unit, markets, hops = 2) {
+  const routes = (/** @type {number} */ left) => markets.map(({ symbol, base, quote }) => {
     const last = Number(state.tickers.get(symbol)?.lastPrice);
-    return last && base === asset ? last * priceOf(quote, unit, left) : last && quote === asset ? priceOf(base, unit, left) / last : 0;
+    return last && base === asset ? last * priceOf(quote, unit, markets, left) : last && quote === asset ? priceOf(base, unit, markets, left) / last : 0;
   }).find(Boolean);
   return asset === unit ? 1 : hops === 0 ? 0 : routes(0) || hops > 1 && routes(1) || 0;
 }
@@ -76,16 +75,18 @@ function tools() {
 function balances(transfers) {
   const unit = currency();
   const account = futuresAccount();
+  const spotFirst = [...new Set([...spotMarkets(), ...state.markets])];
   /** @type {Row[]} */
   const held = holdings(state.own.balances, account).map((row) => {
     const leaving = sumOf(transfers.filter((each) => each.asset === row.asset && each.transfer_status === 'PENDING')
       .map((each) => each.quantity));
-    return { ...row, leaving, worth: Number(row.total ?? 0) * priceOf(row.asset, unit) };
+    const price = priceOf(row.asset, unit, spotFirst);
+    return { ...row, leaving, price, worth: Number(row.total ?? 0) * price };
   }).filter((/** @type {Row} */ row) => [row.available, row.locked, row.futures].some(Number))
     .sort((/** @type {Row} */ a, /** @type {Row} */ b) => b.worth - a.worth);
   const found = held.filter((row) => assetOption(row.asset)[1].toLowerCase().includes(search.trim().toLowerCase()));
   const totalWorth = held.reduce((sum, row) => sum + row.worth, 0);
-  const unpriced = held.filter((row) => !priceOf(row.asset, unit)).map((row) => row.asset);
+  const unpriced = held.filter((row) => !row.price).map((row) => row.asset);
   const about = (/** @type {number} */ worth) => `≈ ${number(worth.toFixed(worth < 1 ? 6 : 2), worth && worth < 1 ? undefined : 2)} ${unit}`;
   return card(t.balances, html`${unit ? html`<p class="total"><small>${t.totalValue}</small>
       <strong>${account ? about(totalWorth) : t.loading}</strong>

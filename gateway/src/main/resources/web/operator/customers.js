@@ -12,6 +12,7 @@ import { networkOf } from './payments.js';
 import { inWords, say } from './say.js';
 
 /**
+ * @typedef {import('../margin.js').Account} Account
  * @typedef {import('./panel.js').Row} Row
  * @typedef {import('./panel.js').Query} Query
  * @typedef {import('./panel.js').Columns} Columns
@@ -43,8 +44,6 @@ const closing = ({ market }, userId) => ({ label: say`Close position`, title: ma
   body: { customer_id: userId }, effect: say`A market order closes as much of the position as the book takes within the price range.`,
   result: (/** @type {Row} */ answer) => say`The position is now ${number(answer.position_quantity)}.` });
 
-const futuresOf = (/** @type {string} */ id) => get('admin/perpetuals/positions', { customer_id: id });
-
 const orderId = (/** @type {Row} */ row) => row.order_id;
 
 /** @type {import('./panel.js').View<Row[][]>} */
@@ -63,7 +62,7 @@ export const customers = {
 
 /**
  * The parts of a customer's page.
- * @type {Record<string, {title: string, read: (path: string, query: Query) => Promise<Row[][]>,
+ * @type {Record<string, {title: string, read: (path: string, query: Query, futures: Promise<Account>) => Promise<Row[][]>,
  *   draw: (lists: Row[][], query: Query) => unknown}>}
  */
 const TABS = {
@@ -76,8 +75,8 @@ const TABS = {
   },
   positions: {
     title: say`Positions`,
-    async read(_, { id }) {
-      const { positions, wallets } = await futuresOf(id);
+    async read(path, query, futures) {
+      const { positions, wallets } = await futures;
       return [positions.filter((/** @type {Row} */ row) => Number(row.position_quantity) !== 0), wholeWallets({ positions, wallets })];
     },
     draw: ([positions, wallets], { id }) => [
@@ -128,13 +127,14 @@ const more = (label, rows, query, from) => (rows.length === PAGE ? link(label, '
 
 const tabOf = (/** @type {Query} */ { tab }) => (Object.hasOwn(TABS, tab) ? TABS[tab] : TABS.orders);
 
-/** @type {import('./panel.js').View<[Row, Row[], Row[][], Row[], import('../margin.js').Account | null]>} */
+/** @type {import('./panel.js').View<[Row, Row[], Row[][], Row[], Account | null]>} */
 export const customer = {
   parent: customers,
   read(query) {
     const path = `/overview/users/${encodeURIComponent(query.id)}`;
+    const futures = get('admin/perpetuals/positions', { customer_id: query.id });
     // Without the futures account, the page leaves the totals empty and shows the rest.
-    return Promise.all([get(path), get('assets'), tabOf(query).read(path, query), get('levels'), futuresOf(query.id).catch(() => null)]);
+    return Promise.all([get(path), get('assets'), tabOf(query).read(path, query, futures), get('levels'), futures.catch(() => null)]);
   },
   draw: ([found, assets, lists, levels, futures], query) => [
     panel(say`User ${nameOf(found)}`, [found], { Id: code('user_id'), Account: (row) => row.account_id, State: blocked,

@@ -89,8 +89,7 @@ final class UserMessages {
         if (terms.expireTimeNs() > 0) {
             message.put("expire_time", TimeUnit.NANOSECONDS.toMillis(terms.expireTimeNs()));
         }
-        terms.labels().forEach((label, value) -> message.put(label.field(), value));
-        terms.flags().forEach(flag -> message.put(flag.field(), true));
+        message.putAll(new DeclaredTerms(terms.labels(), terms.flags()).fields());
         if (order.entry().orderListId() != 0) {
             message.put("order_list_id", Long.toString(order.entry().orderListId()));
             message.put("is_pending", order.isPending());

@@ -179,7 +179,7 @@ final class AccountReports implements AccountFeed.Listener {
     private void publish(final AccountOrderList list, final long timeMs, final boolean isOpen) {
         final Instrument instrument = catalogue.instrument(list.instrumentId());
         if (instrument != null) {
-            publish(Product.SPOT, list.report(instrument.symbol().replace("_", ""), timeMs, isOpen));
+            publish(Product.SPOT, list.report(MarketEndpoints.symbol(instrument), timeMs, isOpen));
         }
     }
 

@@ -43,7 +43,7 @@ final class ExecutionReports {
         final long quantityLots = order.isByAmount() ? order.executedLots() : order.quantityLots();
         final boolean hasEnded = order.hasEnded() && !(report.isLastFill() && order.isByAmount());
         final Map<String, Object> message = Json.object(
-            "e", "executionReport", "E", timeMs, "s", instrument.symbol().replace("_", ""), "c", clientOrderId(order),
+            "e", "executionReport", "E", timeMs, "s", MarketEndpoints.symbol(instrument), "c", clientOrderId(order),
             "S", order.side().name(), "o", order.type().name(), "f", Spelling.timeInForce(terms.timeInForce().name()),
             "q", Spelling.quantity(instrument, quantityLots), "p", Spelling.price(instrument, order.priceTicks()),
             "P", Spelling.price(instrument, terms.stopPriceTicks()), "F", Spelling.quantity(instrument, terms.displayLots()),
