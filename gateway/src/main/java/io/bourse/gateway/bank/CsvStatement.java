@@ -224,6 +224,9 @@ final class CsvStatement {
     }
 
     private void requireCurrency(final Line line, final Column column) {
+        if (line.text(column).startsWith("#")) {
+            throw line.wrong(column, "'" + line.text(column) + "' is an error of a spreadsheet instead of an amount");
+        }
         final String symbol = account.asset().symbol();
         final Optional<String> other = Stream.of(sheet.header().of(CURRENCY).stream().map(line::text),
             UNIT.matcher(line.text(column)).results().map(each -> each.group(1)),

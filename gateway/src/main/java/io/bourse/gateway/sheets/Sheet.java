@@ -5,13 +5,17 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,6 +33,7 @@ public final class Sheet {
     private static final int COLUMNS_MAX = 500;
     private static final int SAMPLES = 3;
     private static final int SAMPLE_LENGTH_MAX = 32;
+    private static final Pattern DATE = Pattern.compile("\\d+[-./]\\d+[-./]\\d+");
     /** Blanks and invisible characters around a cell, and what keeps a spreadsheet from calculating it. */
     private static final Pattern WRAPPED = Pattern.compile("(?s)^[\\p{Z}\\p{C}]*(?:=\"(.*)\"|'?(.*?))[\\p{Z}\\p{C}]*$");
 
@@ -73,10 +78,10 @@ public final class Sheet {
         charset = Encodings.of(source);
         String nearest = "line 1 has none of them";
         long mostFound = 0;
-        for (final char each : SEPARATORS.toCharArray()) {
+        for (final char each : likelySeparators(options)) {
             separator = each;
             titles.clear();
-            try (CSVParser parser = parser()) {
+            try (CSVParser parser = parser(separator)) {
                 final Iterator<CSVRecord> records = parser.iterator();
                 for (int i = 0; i < TITLE_ROWS_MAX && hasNext(records); i++) {
                     tryAsHeader(records.next(), options);
@@ -95,6 +100,9 @@ public final class Sheet {
             } catch (final IOException ex) {
                 throw new UncheckedIOException(ex);
             }
+        }
+        if (isBlank()) {
+            throw new IllegalArgumentException("the file is empty");
         }
         throw new IllegalArgumentException("a header must name the columns " +
             Header.roles(form.columns().stream().filter(column -> column.use() == Column.Use.REQUIRED).toList()) + ", but " +
@@ -246,6 +254,38 @@ public final class Sheet {
         return text.replaceAll("\\p{C}", " ");
     }
 
+    /** No header shows the separator of columns by position. It is the one that gives the most rows, and in doubt no comma. */
+    private List<Character> likelySeparators(final Spellings options) {
+        final Map<Character, Integer> scores = new LinkedHashMap<>();
+        for (final char each : SEPARATORS.toCharArray()) {
+            final int rowCount = options.columns.isEmpty() ? 0 : countRowsByPosition(each, options);
+            scores.put(each, Math.max(0, 2 * rowCount - (each == ',' ? 1 : 0)));
+        }
+        return scores.keySet().stream().sorted(Comparator.comparing(scores::get, Comparator.reverseOrder())).toList();
+    }
+
+    private int countRowsByPosition(final char candidate, final Spellings options) {
+        try (CSVParser parser = parser(candidate)) {
+            final Iterator<CSVRecord> records = parser.iterator();
+            int count = 0;
+            for (int i = 0; i < TITLE_ROWS_MAX && hasNext(records); i++) {
+                final List<String> cells = cells(records.next());
+                count += byPosition(cells, options).isPresent() ? 1 : 0;
+            }
+            return count;
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private boolean isBlank() {
+        try (BufferedReader reader = new BufferedReader(Encodings.reader(source, charset))) {
+            return reader.lines().allMatch(String::isBlank);
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
     private void tryAsHeader(final CSVRecord record, final Spellings options) {
         final Optional<Layout> known = form.headless(cells(record)).or(() -> byPosition(cells(record), options));
         final List<String> cells = known.map(Layout::header).orElse(cells(record)).stream().limit(COLUMNS_MAX).toList();
@@ -254,13 +294,13 @@ public final class Sheet {
         firstRecord = record.getRecordNumber() + (known.isPresent() ? 0 : 1);
     }
 
-    /** If the options name columns only by their positions, a row with a number in one of them is no header. */
+    /** If the options name columns only by their positions, a row with a number or date in one of them is no header. */
     private static Optional<Layout> byPosition(final List<String> cells, final Spellings options) {
         final List<String> positions = IntStream.rangeClosed(1, cells.size()).mapToObj(number -> "#" + number).toList();
         final List<Integer> chosen = options.columns.stream()
             .map(option -> positions.indexOf(option.substring(option.indexOf('=') + 1).strip())).toList();
         final boolean isData = !chosen.contains(-1) && chosen.stream().map(cells::get)
-            .anyMatch(cell -> Numbers.isNumber(cell) || Numbers.mayBeMoney(cell));
+            .anyMatch(cell -> Numbers.isNumber(cell) || Numbers.mayBeMoney(cell) || DATE.matcher(cell).lookingAt());
         return isData ? Optional.of(new Layout("columns by position", positions)) : Optional.empty();
     }
 
@@ -278,7 +318,7 @@ public final class Sheet {
     private long scan(final String verb, final Consumer<Line> action) {
         final Runnable progress = source.progress(verb);
         long count = 0;
-        try (CSVParser parser = parser()) {
+        try (CSVParser parser = parser(separator)) {
             final Iterator<CSVRecord> records = parser.iterator();
             for (long lastLine = 0; hasNext(records, lastLine); lastLine = parser.getCurrentLineNumber()) {
                 final CSVRecord record = records.next();
@@ -306,8 +346,8 @@ public final class Sheet {
         return isPlain ? cell : WRAPPED.matcher(cell).replaceFirst("$1$2");
     }
 
-    private CSVParser parser() throws IOException {
-        return CSVFormat.RFC4180.builder().setDelimiter(separator).setIgnoreSurroundingSpaces(true).get()
+    private CSVParser parser(final char delimiter) throws IOException {
+        return CSVFormat.RFC4180.builder().setDelimiter(delimiter).setIgnoreSurroundingSpaces(true).get()
             .parse(Encodings.reader(source, charset));
     }
 

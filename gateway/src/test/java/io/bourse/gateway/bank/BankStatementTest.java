@@ -8,6 +8,7 @@ import io.bourse.gateway.sheets.Spellings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -96,6 +97,21 @@ final class BankStatementTest {
         assertEquals(List.of(11_150L, 22_250L), statement("14.12.2026;a;111,50;EUR\n15.12.2026;b;222,50;EUR",
             "date=#1", "reference=#2", "amount=#3").entries().stream().map(Entry::amount).toList());
         assertRefused("could hold the direction", "Nap;Osszeg;Text;Irany\n2026-03-04;5;x;Terheles", "date=Nap", "amount=Osszeg");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"14.12.2026;a;111,50\n15.12.2026;b, 7, 8;222,50", "14.12.2026;a, 5, 6;111,50\n15.12.2026;b, 7;222,50",
+        "14.12.2026,a; 5; 6,111.50\n15.12.2026,b,222.50", "14.12.2026\ta;1;2;\t111,50\n15.12.2026\tb,1,2,\t222,50"})
+    void shouldNotTakeTheSeparatorOfAFileWithoutAHeaderFromAText(final String file) {
+        assertEquals(List.of(11_150L, 22_250L),
+            statement(file, "date=#1", "reference=#2", "amount=#3").entries().stream().map(Entry::amount).toList());
+    }
+
+    @Test
+    void shouldNameAnEmptyFileAndTheErrorOfASpreadsheet() {
+        assertRefused("the file is empty", "\n");
+        assertRefused("an error of a spreadsheet", "Date,Amount,Reference\n2026-03-04,#DIV/0!,a");
+        assertRefused("line 1", "2026-12-14;a;#REF!\n2026-12-15;b;222,50", "date=#1", "reference=#2", "amount=#3");
     }
 
     @Test
