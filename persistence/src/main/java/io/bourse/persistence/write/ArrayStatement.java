@@ -7,6 +7,7 @@ import org.jooq.Table;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -25,6 +26,9 @@ final class ArrayStatement {
     private static final Map<Class<?>, String> TYPES = Map.of(Long.class, "bigint", Integer.class, "integer",
         Boolean.class, "boolean", String.class, "text", UUID.class, "uuid", byte[].class, "bytea",
         OffsetDateTime.class, "timestamptz");
+    /** The statistics of a table that grows fast lag behind, and a plan from when it was small would scan all of it. */
+    private static final String SCANS =
+        "set local enable_seqscan = %1$s; set local enable_hashjoin = %1$s; set local enable_mergejoin = %1$s";
 
     private final String sql;
     private final int columnCount;
@@ -69,11 +73,14 @@ final class ArrayStatement {
         if (rows.isEmpty()) {
             return 0;
         }
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        try (PreparedStatement statement = connection.prepareStatement(sql); Statement plans = connection.createStatement()) {
             for (int i = 0; i < columnCount; i++) {
                 statement.setArray(i + 1, connection.createArrayOf("text", texts(rows, i)));
             }
-            IndexPlans.during(connection, statement::execute);
+            plans.execute(SCANS.formatted("off"));
+            statement.execute();
+            // After a failure, the rollback restores the settings.
+            plans.execute(SCANS.formatted("default"));
             return statement.getUpdateCount();
         }
     }

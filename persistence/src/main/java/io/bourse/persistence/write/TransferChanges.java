@@ -60,9 +60,7 @@ final class TransferChanges {
     }
 
     void write(final Connection connection) throws SQLException {
-        if (rows.rowCount() > 0) {
-            IndexPlans.during(connection, () -> rows.write(connection));
-        }
+        rows.write(connection);
         FINISH.changeAll(connection, outcomes);
     }
 
