@@ -36,7 +36,8 @@ public final class PersistenceOptions extends ClientOptions {
 
     @Option(names = "--commit-interval-ms", defaultValue = "20", showDefaultValue = ALWAYS,
         paramLabel = "MS",
-        description = "Delay before a partial batch is written, 0 to 1000 milliseconds; up to ten times that under load.")
+        description = "Delay before a partial batch is written, 0 to 1000 milliseconds. It grows tenfold under load, and " +
+            "fortyfold, but not beyond 800 ms, while PostgreSQL is slow.")
     private int commitIntervalMs;
 
     /**

@@ -6,7 +6,6 @@ import io.bourse.client.EventSource;
 import io.bourse.client.EventStreamDivergedException;
 import io.bourse.client.EventsRemovedException;
 import io.bourse.client.RecordHandler;
-import io.bourse.client.WritePacer;
 import io.bourse.persistence.database.CheckpointTable;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.jooq.Routines;
@@ -57,8 +56,6 @@ public final class PersistenceAgent implements Agent {
     /** Maximum size of a batch, at which it is committed even if its last command is incomplete. */
     public static final int BATCH_EVENTS_MAX = 256 * 1024;
     public static final int POLL_EVENTS_MAX = 256;
-    /** Longest interval between transactions under load, as a multiple of the commit interval. */
-    static final int COMMIT_INTERVALS_MAX = 10;
     /** Interval at which {@code complete_until_ns} is moved while there are no events. */
     static final long QUIET_WRITE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /** Maximum time to wait for a running write when the agent stops; then the connection is closed. */
@@ -82,9 +79,8 @@ public final class PersistenceAgent implements Agent {
     private final EventSource.Opener opener;
     private final NanoClock clock;
     private final int batchEvents;
-    private final long commitIntervalNs;
     private final long lockKey;
-    private final WritePacer pacer;
+    private final CommitPacer pacer;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> new Thread(task, "persistence-writer"));
 
     private final Custody custody = new Custody();
@@ -120,9 +116,8 @@ public final class PersistenceAgent implements Agent {
         this.opener = opener;
         this.clock = clock;
         this.batchEvents = batchEvents;
-        this.commitIntervalNs = commitIntervalNs;
         this.lockKey = lockKey;
-        pacer = new WritePacer(COMMIT_INTERVALS_MAX * commitIntervalNs);
+        pacer = new CommitPacer(commitIntervalNs, clock.nanoTime());
         retryAtNs = clock.nanoTime();
         writeBeganNs = retryAtNs;
         sizeDueNs = retryAtNs;
@@ -236,6 +231,9 @@ public final class PersistenceAgent implements Agent {
         final int events = source.poll(limit);
         // While polling event by event for the end of a command, report more work: that event is usually available already.
         workCount += limit == 1 && events == 1 ? POLL_EVENTS_MAX : events;
+        if (events > 0) {
+            pacer.onEvents(nowNs);
+        }
         if (wasEmpty) {
             batchBeganNs = nowNs;
         }
@@ -253,7 +251,7 @@ public final class PersistenceAgent implements Agent {
 
     private int pollLimit(final int targetEvents, final long nowNs) {
         final int size = batch.size();
-        final boolean isDue = write == null && size > 0 && isOldEnough(nowNs);
+        final boolean isDue = write == null && size > 0 && pacer.isDue(batchBeganNs, nowNs);
         if (size < targetEvents && !isDue) {
             return Math.min(POLL_EVENTS_MAX, targetEvents - size);
         }
@@ -264,12 +262,8 @@ public final class PersistenceAgent implements Agent {
     private boolean isComplete(final int targetEvents, final boolean isSourceEmpty, final long nowNs) {
         final boolean isStuck = isSourceEmpty && nowNs - batchBeganNs >= INCOMPLETE_COMMAND_NS_MAX;
         return batch.endsCommand() ?
-            batch.size() >= targetEvents || isOldEnough(nowNs) :
+            batch.size() >= targetEvents || pacer.isDue(batchBeganNs, nowNs) :
             !batch.isWithinRow() && (batch.size() >= BATCH_EVENTS_MAX || isStuck);
-    }
-
-    private boolean isOldEnough(final long nowNs) {
-        return nowNs - batchBeganNs >= commitIntervalNs && pacer.isDue(nowNs);
     }
 
     /** Whether an empty batch is due, which only records that there have been no events. */
