@@ -24,6 +24,7 @@ final class Fills {
         // Returning margin after a partial liquidation would leave the rest as unsafe as before.
         final boolean keepsMargin = cause == PositionChange.Cause.LIQUIDATION || cause == PositionChange.Cause.TAKEOVER;
         final long profit = apply(position, lots, priceTicks, fee, keepsMargin);
+        position.hasNewFill = true;
         final boolean isContinued = sign == Long.signum(position.lots);
         remember(position, isContinued ? position.spent + fee - profit : openingFee(position, lots, fee));
         if (position.market.isGuarded()) {

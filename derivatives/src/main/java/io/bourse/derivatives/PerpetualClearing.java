@@ -158,7 +158,8 @@ final class PerpetualClearing implements Margining {
         if (OrderFlags.onlyReduces(order.flags()) && position.reducingOrderCount() > 0) {
             position.reducingOrderIds.removeLong(order.orderId());
         }
-        if (!position.isActive()) {
+        final boolean hasExitsOfEntry = position.lots == 0 && position.reducingOrderCount() > 0;
+        if (!position.isActive() || hasExitsOfEntry) {
             watch.touch(position.wallet.trader);
         }
     }

@@ -43,6 +43,8 @@ final class Position {
     IndexedHeap.Entry<Position> countdownEntry;
     /** The ids of its open reduce-only orders, oldest first; null before the first. */
     LongArrayList reducingOrderIds;
+    /** Whether it has had a fill since those orders were fitted to it. It is false between commands. */
+    boolean hasNewFill;
     /** The wake-up price in the direction of its losses. */
     final IndexedHeap.Entry<Position> lossEntry = new IndexedHeap.Entry<>();
     /** The wake-up price in the direction of its gains, and its place in a {@link Ranking}. Few positions ever need them. */

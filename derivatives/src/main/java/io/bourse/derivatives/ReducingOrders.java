@@ -4,9 +4,12 @@ import io.bourse.engine.MarginOperations;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderIntent;
+import io.bourse.engine.book.Side;
 
 /** Keeps the reduce-only orders of a position within its size. */
 final class ReducingOrders {
+    private static final int EXIT = OrderFlags.CLOSE_POSITION | OrderFlags.ENDS_WITH_POSITION;
+
     private final MarginOperations engine;
 
     ReducingOrders(final MarginOperations engine) {
@@ -19,7 +22,7 @@ final class ReducingOrders {
             return it.isWaiting || closableLots > 0;
         }
         if (closableLots == 0) {
-            return false;
+            return it.isWaiting && awaitsEntry(position, it.side, it.flags) && hasRoom(position, it);
         }
         if (!it.isWaiting && !it.isExact) {
             return true;
@@ -38,6 +41,13 @@ final class ReducingOrders {
         return (flags & (OrderFlags.REDUCE_ONLY | OrderFlags.ENDS_WITH_POSITION)) != 0;
     }
 
+    /** Whether this is the exit of a position that resting orders have yet to open. */
+    private static boolean awaitsEntry(final Position position, final Side side, final int flags) {
+        final boolean isUnopened = position.lots == 0 && !position.hasNewFill;
+        final long entryValue = side == Side.SELL ? position.bids : position.asks;
+        return isUnopened && entryValue > 0 && (flags & EXIT) == EXIT;
+    }
+
     /** Waiting stops have places of their own, so that targets cannot take them all. */
     private static boolean hasRoom(final Position position, final OrderIntent it) {
         if (it.original != null && isListed(it.original)) {
@@ -51,10 +61,11 @@ final class ReducingOrders {
     void fit(final Position position) {
         for (int i = position.reducingOrderCount() - 1; i >= 0; i--) {
             final Order order = engine.order(position.reducingOrderIds.getLong(i));
-            if (position.closableLots(order.side()) == 0) {
+            if (position.closableLots(order.side()) == 0 && !awaitsEntry(position, order.side(), order.flags())) {
                 engine.cut(order, 0);
             }
         }
+        position.hasNewFill = false;
         long excessLots = restingLots(position) - Math.abs(position.lots);
         while (excessLots > 0) {
             final Order order = nextToCut(position);

@@ -20,6 +20,7 @@ class EarlierRulesTest {
 
     private static long hashOfRun(final long seed) {
         final RandomFlow flow = new RandomFlow(seed, 1, 1);
+        flow.hasExits = false;
         final Desk desk = new Desk(RuleLevel.V0_10);
         desk.drains = false;
         final int budget = (int) flow.pick(2, 5, 1_000);

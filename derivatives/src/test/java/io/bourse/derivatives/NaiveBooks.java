@@ -23,6 +23,7 @@ final class NaiveBooks {
     long[][] money = new long[FUND + 1][3];
     long[][] lots = new long[FUND + 1][3];
     long[][] cost = new long[FUND + 1][3];
+    long[][] fillCounts = new long[FUND + 1][3];
     final int[][] leverage = new int[FUND + 1][3];
     final boolean[][] isIsolated = new boolean[FUND + 1][3];
     /** In the order of their time priority. */
@@ -58,6 +59,7 @@ final class NaiveBooks {
         /** Its place among the reduce-only orders. */
         long listed;
         long feesPpm;
+        long fillsBefore;
 
         boolean has(final int flag) {
             return (flags & flag) != 0;
@@ -77,7 +79,7 @@ final class NaiveBooks {
 
     /** Returns what brings the present state back. */
     Runnable save() {
-        final List<long[][]> tables = Stream.of(money, lots, cost).map(it -> Stream.of(it).map(long[]::clone)
+        final List<long[][]> tables = Stream.of(money, lots, cost, fillCounts).map(it -> Stream.of(it).map(long[]::clone)
             .toArray(long[][]::new)).toList();
         final List<Ticket> open = List.copyOf(tickets);
         final List<long[]> numbers = open.stream().map(it -> new long[] {it.lots, it.feesPpm}).toList();
@@ -87,6 +89,7 @@ final class NaiveBooks {
             money = tables.get(0);
             lots = tables.get(1);
             cost = tables.get(2);
+            fillCounts = tables.get(3);
             last = lastPrices;
             fees = collected;
             tickets.clear();
@@ -235,6 +238,7 @@ final class NaiveBooks {
     /** Books a fill, and returns whether an order may have it. */
     boolean fill(final int a, final NaiveMarket m, final long d, final long price, final long fee, final boolean keepsMargin) {
         final int pocket = pocket(a, m);
+        fillCounts[a][m.id]++;
         final boolean moves = pocket != CROSS && a != FUND;
         final long q = lots[a][m.id];
         final long k = q * d < 0 ? Math.min(Math.abs(q), Math.abs(d)) : 0;

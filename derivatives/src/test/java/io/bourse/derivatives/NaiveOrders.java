@@ -50,6 +50,10 @@ final class NaiveOrders {
                 return RejectReason.REDUCE_ONLY_REJECTED;
             }
         }
+        it.fillsBefore = books.fillCounts[account][it.market.id];
+        if (it.has(OrderFlags.ENDS_WITH_POSITION) && (isOrphan(it) || reducing(account, it.market).size() >= 24)) {
+            return RejectReason.REDUCE_ONLY_REJECTED;
+        }
         final RejectReason reason = check(it);
         if (reason == null) {
             it.id = ++lastId;
@@ -108,7 +112,7 @@ final class NaiveOrders {
         }
         if (it.has(OrderFlags.CLOSE_POSITION)) {
             it.flags |= OrderFlags.REDUCE_ONLY;
-            it.listed = ++listedCount;
+            it.listed = it.has(OrderFlags.ENDS_WITH_POSITION) ? it.listed : ++listedCount;
         }
     }
 
@@ -137,6 +141,8 @@ final class NaiveOrders {
 
     void cutReducingOrders() {
         books.tickets.removeIf(it -> it.has(OrderFlags.REDUCE_ONLY) && books.closable(it) == 0);
+        books.tickets.removeAll(
+            books.tickets.stream().filter(it -> it.has(OrderFlags.ENDS_WITH_POSITION) && isOrphan(it)).toList());
         final List<Ticket> furthestFirst = books.tickets.stream().filter(it -> it.reduces() && it.stop == 0)
             .sorted(Comparator.<Ticket>comparingLong(it -> defect == Defect.NEWEST_IS_CUT ? 0 : it.sign * it.price)
                 .thenComparingLong(it -> -it.listed)).toList();
@@ -144,6 +150,15 @@ final class NaiveOrders {
             it.lots -= Math.clamp(resting(reducing(it.account, it.market)) - books.closable(it), 0, it.lots);
         }
         books.tickets.removeIf(it -> it.lots == 0);
+    }
+
+    /** Whether an exit has neither a position nor an entry that is still to open one. */
+    private boolean isOrphan(final Ticket exit) {
+        final boolean hasEntry = books.side(exit.market, -exit.sign).stream()
+            .anyMatch(it -> it.account == exit.account && !it.reduces());
+        final boolean hasTraded = books.fillCounts[exit.account][exit.market.id] != exit.fillsBefore;
+        final boolean isUnopened = books.lots[exit.account][exit.market.id] == 0 && !hasTraded;
+        return books.closable(exit) == 0 && !(hasEntry && isUnopened && defect != Defect.EXITS_NEED_A_POSITION);
     }
 
     private RejectReason check(final Ticket it) {
@@ -282,8 +297,8 @@ final class NaiveOrders {
     }
 
     private List<Ticket> reducing(final int account, final NaiveMarket m) {
-        return books.tickets.stream().filter(it -> it.account == account && it.market == m && it.has(OrderFlags.REDUCE_ONLY))
-            .toList();
+        return books.tickets.stream().filter(it -> it.account == account && it.market == m)
+            .filter(it -> it.has(OrderFlags.REDUCE_ONLY | OrderFlags.ENDS_WITH_POSITION)).toList();
     }
 
     private static long resting(final List<Ticket> tickets) {

@@ -21,6 +21,8 @@ final class RandomFlow {
     private final long lotScale;
     private final long price;
     private final long unit;
+    /** The rules of 0.10 have no stops that end with their position. */
+    boolean hasExits = true;
 
     RandomFlow(final long seed, final long priceScale, final long lotScale) {
         random = new SplittableRandom(seed);
@@ -113,7 +115,7 @@ final class RandomFlow {
             it.stopPriceTicks = near(market, 50);
             it.timeInForce = it.priceTicks == 0 ? TimeInForce.GTC.code() : it.timeInForce;
             if (it.priceTicks == 0 && oneIn(2)) {
-                it.flags = OrderFlags.CLOSE_POSITION;
+                it.flags = OrderFlags.CLOSE_POSITION | (hasExits && oneIn(2) ? OrderFlags.ENDS_WITH_POSITION : 0);
                 it.quantityLots = 0;
             }
             it.flags |= oneIn(2) ? OrderFlags.TRIGGER_ON_MARK : 0;

@@ -98,6 +98,20 @@ class UnattendedOrdersTest {
     }
 
     @Test
+    void shouldKeepTheExitOfARestingEntryUntilItsPositionHasClosed() {
+        openLong(desk, 1_000_00, 20, 10);
+        desk.trade(MAKER, 1, 1, 10, 100_00);
+        ok(desk.order(1, 1, 10, 99_50));
+        ok(desk.order(1, closing(OrderFlags.ENDS_WITH_POSITION)));
+        desk.restart();
+        ok(desk.order(MAKER, 1, -4, 99_50));
+        assertEquals(List.of(4L, 2), List.of(desk.lots(1, 1), desk.orders(1).size()));
+
+        desk.trade(MAKER, 1, 1, 4, 100_00);
+        assertEquals(List.of(0), desk.orders(1).stream().map(Order::flags).toList());
+    }
+
+    @Test
     void shouldLetSuchAStopRestAndCloseTheWholePosition() {
         openLong(desk, 1_000_00, 20, 10);
         ok(desk.order(1, closing(OrderFlags.ENDS_WITH_POSITION)));
