@@ -11,7 +11,7 @@ import io.bourse.schema.OrderStatus;
 public record OrderReport(Stamp stamp, OrderChange change, OrderState before, OrderState order, boolean isLastFill)
     implements Report {
     static OrderReport of(final Stamp stamp, final OrderChange change, final OrderState before) {
-        final OrderState after = before.after(change, stamp.number());
+        final OrderState after = before.after(change, stamp);
         return new OrderReport(
             stamp, change, before, after, change instanceof OrderChange.Fill && after.status() == OrderStatus.FILLED);
     }

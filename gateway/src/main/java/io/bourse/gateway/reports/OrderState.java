@@ -3,6 +3,8 @@ package io.bourse.gateway.reports;
 import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.OrderResult;
+import io.bourse.client.cluster.Outcome;
 import io.bourse.engine.OrderRules;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.OrderStatus;
@@ -12,7 +14,9 @@ import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.wire.OrderFlag;
 
-/** An order at one moment. It does not change once it has been returned. */
+import java.util.List;
+
+/** An order at one moment, from which both reports and responses are formatted. It does not change once it has been returned. */
 public final class OrderState {
     /** The order as it was entered or looked up. Only its lasting terms are read from there. */
     private final OpenOrder entry;
@@ -26,6 +30,8 @@ public final class OrderState {
     private long preventedLots;
     private long executedLots;
     private long executedQuote;
+    private long updatedNs;
+    private long triggeredNs;
     private boolean isPending;
     private boolean isWorking;
 
@@ -42,6 +48,7 @@ public final class OrderState {
         preventedLots = entry.preventedLots();
         executedLots = entry.executedLots();
         executedQuote = entry.executedQuote();
+        updatedNs = entry.updatedNs();
         isPending = entry.isPending();
         isWorking = entry.isWorking();
     }
@@ -54,6 +61,8 @@ public final class OrderState {
         preventedLots = earlier.preventedLots;
         executedLots = earlier.executedLots;
         executedQuote = earlier.executedQuote;
+        updatedNs = earlier.updatedNs;
+        triggeredNs = earlier.triggeredNs;
         isPending = earlier.isPending;
         isWorking = earlier.isWorking;
         endStatus = earlier.endStatus;
@@ -62,6 +71,11 @@ public final class OrderState {
     /** An open order whose state includes all reports up to a number. */
     public static OrderState of(final OpenOrder open, final long newestReport) {
         return new OrderState(open, newestReport, false);
+    }
+
+    /** An open order that was looked up for a response, and counts as later than every report. */
+    public static OrderState of(final OpenOrder open) {
+        return of(open, Long.MAX_VALUE);
     }
 
     /** An order from the history, which counts as later than every report. */
@@ -73,9 +87,64 @@ public final class OrderState {
             row.terms().labels(), row.terms().flags());
         final OrderState state = of(new OpenOrder(row.orderId(), row.instrumentId(), Side.valueOf(row.side()), terms,
             row.executedLots(), row.executedQuote(), row.terms().preventedLots(), 0, row.timestampNs(), row.terms().orderListId(),
-            false), Long.MAX_VALUE);
+            false));
+        state.updatedNs = row.updatedNs();
+        state.triggeredNs = row.terms().triggeredNs();
+        state.isWorking |= state.triggeredNs != 0;
         state.endStatus = row.isOpen() ? null : row.status();
         return state;
+    }
+
+    /** An order that has only been checked. It has no id. */
+    public static OrderState requested(final int instrumentId, final Side side, final NewOrder terms) {
+        return of(new OpenOrder(0, instrumentId, side, terms, 0, 0, 0, 0, 0, 0, false));
+    }
+
+    /** An order after the command that has entered it. The engine may have set its price, or cut it to the position. */
+    public static OrderState entered(final int instrumentId, final Side side, final NewOrder terms, final OrderResult result) {
+        final OrderState state =
+            of(new OpenOrder(result.orderId(), instrumentId, side, terms, 0, 0, 0, 0, result.timestampNs(), 0, false));
+        state.take(result);
+        if (result.priceTicks() != 0) {
+            state.priceTicks = result.priceTicks();
+        }
+        if (terms.type() == OrderType.MARKET && state.onlyReduces()) {
+            state.quantityLots = result.executedLots() + result.remainingLots();
+        }
+        return state;
+    }
+
+    /** The state after an amend or a cancel of this order. */
+    public OrderState answered(final Outcome outcome) {
+        final OrderState next = changed(outcome.changes());
+        next.take(outcome.order());
+        next.preventedLots = next.quantityLots - outcome.executedLots() - outcome.remainingLots();
+        return next;
+    }
+
+    /** The state after a command that has cancelled it among other changes. It must not have traded since it was looked up. */
+    public OrderState cancelled(final List<Outcome.Change> changes) {
+        final OrderState next = changed(changes);
+        next.endStatus = OrderStatus.CANCELLED;
+        return next;
+    }
+
+    /** Due work may have cut the order earlier in the same command, so its last change counts. */
+    private OrderState changed(final List<Outcome.Change> changes) {
+        final Outcome.Change last = changes.reversed().stream().filter(it -> it.orderId() == orderId()).findFirst().orElseThrow();
+        final OrderState next = new OrderState(this, newestReport);
+        next.clientOrderId = last.clientOrderId();
+        next.priceTicks = last.priceTicks();
+        next.quantityLots = last.quantityLots();
+        return next;
+    }
+
+    private void take(final OrderResult result) {
+        final boolean isOpen = result.status() == OrderStatus.NEW || result.status() == OrderStatus.PARTIALLY_FILLED;
+        executedLots = result.executedLots();
+        executedQuote = result.executedQuote();
+        updatedNs = result.timestampNs();
+        endStatus = isOpen ? null : result.status();
     }
 
     /** What a single report implies about the order before it. */
@@ -86,15 +155,19 @@ public final class OrderState {
     }
 
     /** The state after a report. Sums do not count a report again that they include already. */
-    OrderState after(final OrderChange change, final long report) {
-        final OrderState next = new OrderState(this, report);
-        if (report > newestReport) {
+    OrderState after(final OrderChange change, final Report.Stamp stamp) {
+        final OrderState next = new OrderState(this, stamp.number());
+        next.updatedNs = stamp.timeNs();
+        if (stamp.number() > newestReport) {
             next.addUp(change);
         }
         switch (change) {
             case OrderChange.Fill it when it.remainingLots() == 0 && !isByAmount() -> next.endStatus = OrderStatus.FILLED;
             case OrderChange.Amended it -> next.amend(it);
-            case OrderChange.Triggered _ -> next.isWorking = true;
+            case OrderChange.Triggered _ -> {
+                next.isWorking = true;
+                next.triggeredNs = stamp.timeNs();
+            }
             case OrderChange.Closed it -> {
                 next.endStatus = it.status();
                 next.priceTicks = isImplied ? it.priceTicks() : priceTicks;
@@ -218,6 +291,20 @@ public final class OrderState {
     /** Whether it is neither pending nor a stop that waits. */
     public boolean isWorking() {
         return isWorking;
+    }
+
+    /** Whether it is a stop that no longer waits. */
+    public boolean isTriggered() {
+        return isWorking && OrderRules.isStop(terms().type().value());
+    }
+
+    /** When its stop was triggered; 0 if it was not, or if that was before the order was looked up in the engine. */
+    public long triggeredNs() {
+        return triggeredNs;
+    }
+
+    public long updatedNs() {
+        return updatedNs;
     }
 
     /** Whether it can only close lots of a position. */

@@ -12,6 +12,7 @@ import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.RateLimits;
+import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.FuturesCode;
 import io.bourse.gateway.request.Json;
@@ -23,14 +24,11 @@ import io.bourse.gateway.request.TradingCode;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
 import io.bourse.marketdata.MarketDataView;
-import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.persistence.query.StoredOrders;
 import io.bourse.schema.OrderStatus;
-import io.bourse.schema.OrderType;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
-import io.bourse.wire.OrderFlag;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -80,7 +78,7 @@ public final class FuturesOrderEndpoints {
             order(cancel(call, name(call)))));
         endpoints.put("GET /fapi/v1/order", new Endpoint(1, Scope.READ, call -> order(find(call, name(call)))));
         endpoints.put("GET /fapi/v1/openOrder", new Endpoint(1, Scope.READ, call ->
-            order(FuturesOrderTexts.row(findOpen(call, name(call))))));
+            order(OrderState.of(findOpen(call, name(call))))));
         endpoints.put("GET /fapi/v1/openOrders", new Endpoint(6, Scope.READ, call -> open(call, true)));
         endpoints.put("DELETE /fapi/v1/allOpenOrders", Endpoint.trading(1, Set.of("symbol"), call -> cancelAll(call, true)));
         endpoints.put("POST /fapi/v1/algoOrder", Endpoint.trading(1, ofOrder, call ->
@@ -111,14 +109,8 @@ public final class FuturesOrderEndpoints {
                 return rejection(FuturesCode.NOT_FILLED.error(
                     "Due to the order could not be filled immediately, the FOK order has been rejected."));
             }
-            final OpenOrder order = new OpenOrder(result.orderId(), form.instrument().instrumentId(), form.side(), terms, 0, 0, 0,
-                0, result.timestampNs(), 0, false);
-            final boolean mayBeCut = terms.type() == OrderType.MARKET && terms.flags().contains(OrderFlag.REDUCE_ONLY);
-            final OrderRow row = FuturesOrderTexts.row(order, result.status(), result.priceTicks() == 0 ? terms.priceTicks() :
-                result.priceTicks(),
-                mayBeCut ? result.executedLots() + result.remainingLots() : terms.quantityLots(), result.executedLots(),
-                    result.executedQuote(), result.timestampNs());
-            return HttpAnswer.ok(text(row, parameters == FuturesOrderParameters.ALGO));
+            final OrderState order = OrderState.entered(form.instrument().instrumentId(), form.side(), terms, result);
+            return HttpAnswer.ok(text(order, parameters == FuturesOrderParameters.ALGO));
         });
     }
 
@@ -126,8 +118,7 @@ public final class FuturesOrderEndpoints {
         final OrderForm form = FuturesOrderParameters.ORDER.read(call.form(), call.instrument(catalogue));
         return onSide(form.side(), () -> {
             Filters.check(cluster, form);
-            return order(FuturesOrderTexts.row(
-                new OpenOrder(0, form.instrument().instrumentId(), form.side(), form.order(), 0, 0, 0, 0, 0, 0, false)));
+            return order(OrderState.requested(form.instrument().instrumentId(), form.side(), form.order()));
         });
     }
 
@@ -139,7 +130,7 @@ public final class FuturesOrderEndpoints {
             problem -> TradingCode.INVALID_QUANTITY.error("The quantity " + problem + "."));
         final long modifyId = call.form().number("modifyId", 0);
         final OpenOrder order = findOpen(call, name(call));
-        final Map<String, Object> shown = text(FuturesOrderTexts.row(order), false);
+        final Map<String, Object> shown = text(OrderState.of(order), false);
         call.form().choice("side", order.side().name());
         call.form().choice("type", "LIMIT");
         call.form().choice("timeInForce", "GTC", shown.get("timeInForce").toString());
@@ -168,7 +159,7 @@ public final class FuturesOrderEndpoints {
         return match.priceTicks(marketData, instrument, side);
     }
 
-    private OrderRow cancel(final Call call, final OrderEndpoints.Name name) {
+    private OrderState cancel(final Call call, final OrderEndpoints.Name name) {
         final OpenOrder order = findOpen(call, name);
         return changed(order, cluster.cancelOrder(call.accountId(), order.orderId(), ""));
     }
@@ -179,20 +170,16 @@ public final class FuturesOrderEndpoints {
         return HttpAnswer.ok(algo);
     }
 
-    /** Due work may have cut the order earlier in the same command, so its last change counts. */
-    private static OrderRow changed(final OpenOrder order, final CompletableFuture<Outcome> command) {
+    private static OrderState changed(final OpenOrder order, final CompletableFuture<Outcome> command) {
         final Outcome outcome = RequestErrors.awaitOk(command);
-        final Outcome.Change change = outcome.changes().reversed().stream().filter(it -> it.orderId() == order.orderId())
-            .findFirst().orElseThrow();
-        return FuturesOrderTexts.row(order, outcome.status(), change.priceTicks(), change.quantityLots(), outcome.executedLots(),
-            outcome.executedQuote(), outcome.timestampNs());
+        return OrderState.of(order).answered(outcome);
     }
 
     private HttpAnswer open(final Call call, final boolean isWorking) {
         final long onlyId = call.form().number("algoId", 0);
         return HttpAnswer.ok(OpenOrders.all(cluster, call.accountId(), call.instrumentIdOrAll(catalogue)).join().stream()
             .filter(it -> it.isWorking() == isWorking && catalogue.requiredInstrument(it.instrumentId()).isPerpetual())
-            .filter(it -> onlyId == 0 || it.orderId() == onlyId).map(it -> text(FuturesOrderTexts.row(it), !isWorking)).toList());
+            .filter(it -> onlyId == 0 || it.orderId() == onlyId).map(it -> text(OrderState.of(it), !isWorking)).toList());
     }
 
     /** Orders and algo orders are cancelled apart, so that a bot which clears its quotes keeps its stop-loss. */
@@ -256,36 +243,36 @@ public final class FuturesOrderEndpoints {
         throw RequestCode.BAD_TYPE.error("The entries of 'batchOrders' must be objects.");
     }
 
-    private OrderRow find(final Call call, final OrderEndpoints.Name name) {
+    private OrderState find(final Call call, final OrderEndpoints.Name name) {
         final ClusterRequests.OrderPage page = name.query(cluster, call);
-        return checked(call, name, page.orders().isEmpty() ? name.stored(storedOrders, call, page) :
-            FuturesOrderTexts.row(page.orders().getFirst()));
+        return checked(call, name, page.orders().isEmpty() ? OrderState.of(name.stored(storedOrders, call, page)) :
+            OrderState.of(page.orders().getFirst()));
     }
 
     private OpenOrder findOpen(final Call call, final OrderEndpoints.Name name) {
         final OpenOrder order = name.query(cluster, call).orders().stream().findFirst().orElseThrow(OrderEndpoints::unknown);
-        checked(call, name, FuturesOrderTexts.row(order));
+        checked(call, name, OrderState.of(order));
         return order;
     }
 
-    private OrderRow checked(final Call call, final OrderEndpoints.Name name, final OrderRow row) {
+    private OrderState checked(final Call call, final OrderEndpoints.Name name, final OrderState order) {
         final int wantedId = call.instrumentIdOrAll(catalogue);
-        final boolean isWanted = wantedId == 0 ? catalogue.requiredInstrument(row.instrumentId()).isPerpetual() :
-            wantedId == row.instrumentId();
+        final boolean isWanted = wantedId == 0 ? catalogue.requiredInstrument(order.instrumentId()).isPerpetual() :
+            wantedId == order.instrumentId();
         if (!isWanted) {
             throw OrderEndpoints.unknown();
         }
-        name.check(row.clientOrderId());
-        return row;
+        name.check(order.clientOrderId());
+        return order;
     }
 
-    private HttpAnswer order(final OrderRow row) {
-        return HttpAnswer.ok(text(row, false));
+    private HttpAnswer order(final OrderState order) {
+        return HttpAnswer.ok(text(order, false));
     }
 
-    private Map<String, Object> text(final OrderRow row, final boolean isAlgo) {
-        final Instrument instrument = catalogue.requiredInstrument(row.instrumentId());
-        return isAlgo ? FuturesOrderTexts.algo(instrument, row) : FuturesOrderTexts.order(instrument, row);
+    private Map<String, Object> text(final OrderState order, final boolean isAlgo) {
+        final Instrument instrument = catalogue.requiredInstrument(order.instrumentId());
+        return isAlgo ? FuturesOrderTexts.algo(instrument, order) : FuturesOrderTexts.order(instrument, order);
     }
 
     private static OrderEndpoints.Name name(final Call call) {

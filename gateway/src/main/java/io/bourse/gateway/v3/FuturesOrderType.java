@@ -1,7 +1,7 @@
 package io.bourse.gateway.v3;
 
+import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.TradingCode;
-import io.bourse.persistence.query.History;
 import io.bourse.schema.OrderType;
 
 import java.util.stream.Stream;
@@ -24,11 +24,11 @@ enum FuturesOrderType {
             TradingCode.INVALID_ORDER_TYPE.error("Invalid orderType."));
     }
 
-    static FuturesOrderType of(final History.OrderRow row) {
-        if (row.terms().trailingDeltaBasisPoints() != 0) {
+    static FuturesOrderType of(final OrderState order) {
+        if (order.terms().trailingDeltaBasisPoints() != 0) {
             return TRAILING_STOP_MARKET;
         }
-        return Stream.of(values()).filter(it -> it.type.name().equals(row.orderType())).findFirst().orElse(LIMIT);
+        return Stream.of(values()).filter(it -> it.type == order.terms().type()).findFirst().orElse(LIMIT);
     }
 
     /** Whether Binance calls it an algo order. */

@@ -6,6 +6,7 @@ import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
@@ -84,7 +85,8 @@ public final class FuturesPastEndpoints {
         final long fromId = call.form().number(idName, 0);
         return history.orders().inOrder(call.accountId(), it.instrumentId(), fromId, window.fromNs(), window.toNs(),
             window.isOldestFirst() || fromId != 0, window.limit(), onlyStops).stream()
-            .map(row -> onlyStops ? FuturesOrderTexts.algo(it, row) : FuturesOrderTexts.order(it, row)).toList();
+            .map(OrderState::of)
+            .map(order -> onlyStops ? FuturesOrderTexts.algo(it, order) : FuturesOrderTexts.order(it, order)).toList();
     }
 
     private Object trades(final Call call) {
@@ -139,7 +141,7 @@ public final class FuturesPastEndpoints {
     private Map<String, Object> forceOrder(final FuturesEntry entry) {
         return Optional.of(entry.fill().orderId()).filter(id -> id != 0)
             .flatMap(id -> history.orders().find(entry.accountId(), id, ""))
-            .map(row -> FuturesOrderTexts.order(instrument(entry), row)).orElseGet(() -> fillWithoutOrder(entry));
+            .map(row -> FuturesOrderTexts.order(instrument(entry), OrderState.of(row))).orElseGet(() -> fillWithoutOrder(entry));
     }
 
     /** Under the rules of 0.10, lots changed hands outside the book without an order. */

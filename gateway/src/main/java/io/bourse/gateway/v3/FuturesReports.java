@@ -2,7 +2,6 @@ package io.bourse.gateway.v3;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
-import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.perpetual.FuturesAccount;
 import io.bourse.client.perpetual.FuturesEntry;
@@ -13,7 +12,6 @@ import io.bourse.gateway.reports.OrderChange;
 import io.bourse.gateway.reports.OrderReport;
 import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.Json;
-import io.bourse.persistence.query.History;
 import io.bourse.schema.CloseReason;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.PositionCause;
@@ -65,32 +63,25 @@ final class FuturesReports {
     }
 
     void onOrder(final Instrument it, final OrderReport report, final AccountFeed feed) {
-        final History.OrderRow row = row(report.order(), report.stamp().timeNs());
-        final Map<String, Object> order = shortened(FuturesOrderTexts.order(it, row), ORDER);
+        final OrderState state = report.order();
+        final Map<String, Object> order = shortened(FuturesOrderTexts.order(it, state), ORDER);
         order.putAll(Json.object("l", Spelling.ZERO, "L", Spelling.ZERO, "n", "0", "m", false, "N", it.quote().symbol(), "t", 0,
             "x", execution(report), "b", it.quoteText(feed.notional(it, Side.BUY)),
             "a", it.quoteText(feed.notional(it, Side.SELL)), "si", 0, "ss", 0, "er", Integer.toString(expiryReason(report))));
         if (report.change() instanceof OrderChange.Amended) {
-            final String modifyId = modifyIds.take(row.orderId());
+            final String modifyId = modifyIds.take(state.orderId());
             Optional.ofNullable(modifyId).ifPresent(id -> order.put("M", id));
         }
         if (report.change() instanceof final OrderChange.Fill fill) {
             order.putAll(Json.object("l", Spelling.quantity(it, fill.lots()), "L", Spelling.price(it, fill.priceTicks()),
                 "m", fill.isMaker(), "t", fill.tradeId()));
-            fills.put(row.orderId(), entry -> {
+            fills.put(state.orderId(), entry -> {
                 order.put("n", Spelling.amount(it.quote(), entry.fee()));
-                publishOrder(it, report, row, order, entry.amount());
+                publishOrder(it, report, state, order, entry.amount());
             });
         } else {
-            publishOrder(it, report, row, order, 0);
+            publishOrder(it, report, state, order, 0);
         }
-    }
-
-    private static History.OrderRow row(final OrderState order, final long timeNs) {
-        final OpenOrder now = new OpenOrder(order.orderId(), order.instrumentId(), order.side(), order.terms(), 0, 0, 0, 0,
-            order.entry().timestampNs(), 0, false, order.isWorking(), 0, timeNs);
-        return FuturesOrderTexts.row(
-            now, order.status(), order.priceTicks(), order.quantityLots(), order.executedLots(), order.executedQuote());
     }
 
     private static String execution(final OrderReport report) {
@@ -149,18 +140,18 @@ final class FuturesReports {
     }
 
     private void publishOrder(
-        final Instrument it, final OrderReport report, final History.OrderRow row, final Map<String, Object> order,
+        final Instrument it, final OrderReport report, final OrderState state, final Map<String, Object> order,
         final long profit) {
-        final boolean isStop = FuturesOrderType.of(row).isConditional();
-        if (!isStop || row.terms().triggeredNs() != 0) {
+        final boolean isStop = FuturesOrderType.of(state).isConditional();
+        if (!isStop || state.isTriggered()) {
             order.put("rp", it.quoteText(profit));
-            publish("ORDER_TRADE_UPDATE", row.updatedNs(), "o", order);
+            publish("ORDER_TRADE_UPDATE", state.updatedNs(), "o", order);
         }
         if (isStop) {
-            final Map<String, Object> algo = shortened(FuturesOrderTexts.algo(it, row), ALGO);
+            final Map<String, Object> algo = shortened(FuturesOrderTexts.algo(it, state), ALGO);
             algo.put("rm", report.change() instanceof final OrderChange.Closed closed ? failure(closed.reason()) : "");
             algo.put("ia", isActivated(report.order()));
-            publish("ALGO_UPDATE", row.updatedNs(), "o", algo);
+            publish("ALGO_UPDATE", state.updatedNs(), "o", algo);
         }
     }
 

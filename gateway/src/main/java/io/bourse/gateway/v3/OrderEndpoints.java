@@ -14,6 +14,7 @@ import io.bourse.gateway.core.PastOrders;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.RateLimits;
+import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestError;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -112,12 +114,12 @@ public final class OrderEndpoints {
         final Instrument instrument = instrument(call);
         final OrderPage page = name.query(cluster, call);
         if (!page.orders().isEmpty()) {
-            return HttpAnswer.ok(OrderTexts.order(instrument, checked(page, instrument, name)));
+            return HttpAnswer.ok(OrderTexts.order(instrument, OrderState.of(checked(page, instrument, name))));
         }
         final History.OrderRow row = name.stored(storedOrders, call, page);
         checkMarket(instrument, row.instrumentId());
         name.check(row.clientOrderId());
-        return HttpAnswer.ok(OrderTexts.order(instrument, row));
+        return HttpAnswer.ok(OrderTexts.order(instrument, OrderState.of(row)));
     }
 
     private HttpAnswer cancel(final Call call) {
@@ -146,15 +148,11 @@ public final class OrderEndpoints {
             cancelIds.onRefused(List.of(order));
         }
         RequestErrors.requireOk(outcome.code());
-        return cancelled(instrument, order, outcome.changes(), outcome.executedQuote(), cancelId);
+        return cancelled(instrument, OrderState.of(order).answered(outcome), cancelId);
     }
 
-    private static HttpAnswer cancelled(
-        final Instrument instrument, final OpenOrder read, final List<Outcome.Change> changes, final long executedQuote,
-        final String cancelId) {
-        final Outcome.Change change = changes.stream()
-            .filter(each -> each.orderId() == read.orderId() && each.isCancelled()).findFirst().orElseThrow();
-        return HttpAnswer.ok(OrderTexts.named(OrderTexts.cancelled(instrument, read, change, executedQuote), cancelId));
+    private static HttpAnswer cancelled(final Instrument instrument, final OrderState order, final String cancelId) {
+        return HttpAnswer.ok(OrderTexts.named(OrderTexts.cancelled(instrument, order), cancelId));
     }
 
     private static String restriction(final Call call) {
@@ -219,12 +217,12 @@ public final class OrderEndpoints {
         cancelIds.begin(List.of(order), cancelId);
         final ReplaceResult result = orderEntry.replace(call.accountId(), order.orderId(), "", order.orderId(),
             ClusterRequests.REPLACE_CANCEL_REGARDLESS | ClusterRequests.REPLACE_ONLY_UNFILLED, form);
+        final Function<List<Outcome.Change>, Replacement.Step> cancel = changes ->
+            Replacement.attempt(() -> cancelled(form.instrument(), OrderState.of(order).cancelled(changes), cancelId));
         return switch (result) {
-            case final ReplaceResult.Replaced it -> Replacement.answer(
-                Replacement.attempt(() -> cancelled(form.instrument(), order, it.changes(), 0, cancelId)), Replacement.attempt(
-                    () -> HttpAnswer.ok(OrderTexts.created(call.form().text("newOrderRespType"), form, it.order()))));
-            case final ReplaceResult.CancelledOnly it -> Replacement.answer(
-                Replacement.attempt(() -> cancelled(form.instrument(), order, it.changes(), 0, cancelId)), failed(it.reason()));
+            case final ReplaceResult.Replaced it -> Replacement.answer(cancel.apply(it.changes()), Replacement.attempt(
+                () -> HttpAnswer.ok(OrderTexts.created(call.form().text("newOrderRespType"), form, it.order()))));
+            case final ReplaceResult.CancelledOnly it -> Replacement.answer(cancel.apply(it.changes()), failed(it.reason()));
             case final ReplaceResult.Rejected it -> {
                 cancelIds.onRefused(List.of(order));
                 yield Replacement.answer(failed(it.reason()), Replacement.NOT_ATTEMPTED);
@@ -263,15 +261,15 @@ public final class OrderEndpoints {
         RequestErrors.requireOk(outcome.code());
         // An amend that ends the order does not rename it.
         final boolean isRenamed = !newId.isEmpty() && !outcome.change().orElseThrow().isCancelled();
-        return HttpAnswer.ok(OrderTexts.amended(instrument, order, isRenamed, outcome));
+        return HttpAnswer.ok(
+            OrderTexts.amended(instrument, OrderState.of(order).answered(outcome), isRenamed, outcome.eventSequence()));
     }
 
     private HttpAnswer open(final Call call) {
         final int instrumentId = call.instrumentIdOrAll(catalogue);
         return HttpAnswer.ok(OpenOrders.all(cluster, call.accountId(), instrumentId).join().stream()
             .filter(order -> !catalogue.requiredInstrument(order.instrumentId()).isPerpetual())
-            .map(order -> OrderTexts.order(
-            catalogue.requiredInstrument(order.instrumentId()), order)).toList());
+            .map(order -> OrderTexts.order(catalogue.requiredInstrument(order.instrumentId()), OrderState.of(order))).toList());
     }
 
     private HttpAnswer cancelAll(final Call call) {
@@ -297,11 +295,11 @@ public final class OrderEndpoints {
                 continue;
             }
             if (order != null && order.executedLots() == change.executedLots()) {
-                texts.add(OrderTexts.cancelled(instrument, order, change, order.executedQuote()));
+                texts.add(OrderTexts.cancelled(instrument, OrderState.of(order).cancelled(List.of(change))));
             } else {
                 ReadYourWrites.await(storedOrders, outcome.eventSequence());
                 texts.add(OrderTexts.cancelled(
-                    instrument, storedOrders.find(call.accountId(), change.orderId(), "").orElseThrow()));
+                    instrument, OrderState.of(storedOrders.find(call.accountId(), change.orderId(), "").orElseThrow())));
             }
         }
         return texts;

@@ -2,14 +2,12 @@ package io.bourse.gateway.v3;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
-import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.OrderResult;
-import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.Json;
 import io.bourse.persistence.query.History;
-import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.Side;
@@ -24,8 +22,8 @@ final class OrderTexts {
 
     /** A new order in the requested kind of answer: ACK, RESULT, or FULL for null. */
     static Map<String, Object> created(final String kind, final OrderForm form, final OrderResult result) {
-        final NewOrder order = form.entered(result);
         final Instrument instrument = form.instrument();
+        final OrderState order = OrderState.entered(instrument.instrumentId(), form.side(), form.entered(result), result);
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(result.timestampNs());
         final Map<String, Object> answer = Json.object(
             "symbol", MarketEndpoints.symbol(instrument), "orderId", result.orderId(), "orderListId", -1,
@@ -33,14 +31,11 @@ final class OrderTexts {
         if ("ACK".equals(kind)) {
             return answer;
         }
-        final OrderRow row = row(new OpenOrder(result.orderId(), instrument.instrumentId(), form.side(), order,
-            result.executedLots(), result.executedQuote(), 0, result.remainingLots(), result.timestampNs(), 0, false),
-            result.status());
-        answer.putAll(state(instrument, row));
-        answer.put("workingTime", order.stopPriceTicks() == 0 && order.trailingDeltaBasisPoints() == 0 ? timeMs : -1);
-        if (order.entry().pricing() != Pricing.FIXED && result.priceTicks() != 0) {
-            final String price = Spelling.price(instrument, result.priceTicks());
-            answer.putAll(Json.object("price", price, "pegPriceType", order.entry().pricing().name(), "peggedPrice", price));
+        answer.putAll(state(instrument, order));
+        answer.put("workingTime", order.isWorking() ? timeMs : -1);
+        final Pricing pricing = order.terms().entry().pricing();
+        if (pricing != Pricing.FIXED && result.priceTicks() != 0) {
+            answer.putAll(Json.object("pegPriceType", pricing.name(), "peggedPrice", answer.get("price")));
         }
         if (!"RESULT".equals(kind)) {
             answer.put("fills", result.fills().stream().map(fill -> {
@@ -57,43 +52,31 @@ final class OrderTexts {
 
     /** An order whose quantity was lowered. */
     static Map<String, Object> amended(
-        final Instrument instrument, final OpenOrder order, final boolean isRenamed, final Outcome outcome) {
+        final Instrument instrument, final OrderState order, final boolean isRenamed, final long executionId) {
         final NewOrder terms = order.terms();
-        final Outcome.Change change = outcome.change().orElseThrow();
-        final String clientOrderId = Spelling.clientOrderId(change.clientOrderId(), order.orderId());
-        final long preventedLots = change.quantityLots() - change.executedLots() - outcome.remainingLots();
-        return Json.object("transactTime", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
-            "executionId", outcome.eventSequence(),
+        final String clientOrderId = Spelling.clientOrderId(order.clientOrderId(), order.orderId());
+        return Json.object("transactTime", TimeUnit.NANOSECONDS.toMillis(order.updatedNs()), "executionId", executionId,
             "amendedOrder", Json.object(
                 "symbol", MarketEndpoints.symbol(instrument), "orderId", order.orderId(),
-                "orderListId", listId(order.orderListId()), "origClientOrderId",
+                "orderListId", listId(order.entry().orderListId()), "origClientOrderId",
                 isRenamed ? Spelling.clientOrderId(terms.clientOrderId(), order.orderId()) : clientOrderId,
-                "clientOrderId", clientOrderId, "price", Spelling.price(instrument, change.priceTicks()),
-                "qty", Spelling.quantity(instrument, change.quantityLots()),
-                "executedQty", Spelling.quantity(instrument, outcome.executedLots()),
-                "preventedQty", Spelling.quantity(instrument, preventedLots), "quoteOrderQty", Spelling.ZERO,
-                "cumulativeQuoteQty", Spelling.quote(instrument, outcome.executedQuote()),
-                "status", status(outcome.status()),
+                "clientOrderId", clientOrderId, "price", Spelling.price(instrument, order.priceTicks()),
+                "qty", Spelling.quantity(instrument, order.quantityLots()),
+                "executedQty", Spelling.quantity(instrument, order.executedLots()),
+                "preventedQty", Spelling.quantity(instrument, order.preventedLots()), "quoteOrderQty", Spelling.ZERO,
+                "cumulativeQuoteQty", Spelling.quote(instrument, order.executedQuote()),
+                "status", status(order.status()),
                 "timeInForce", Spelling.timeInForce(terms.timeInForce().name()), "type", terms.type().name(),
-                "side", order.side().name(), "workingTime", TimeUnit.NANOSECONDS.toMillis(order.timestampNs()),
+                "side", order.side().name(), "workingTime", TimeUnit.NANOSECONDS.toMillis(order.entry().timestampNs()),
                 "selfTradePreventionMode", terms.selfTradePrevention().name()));
     }
 
-    /** An order that was just cancelled. It may have been amended since it was read, so the change has the last word. */
-    static Map<String, Object> cancelled(
-        final Instrument instrument, final OpenOrder read, final Outcome.Change change, final long executedQuote) {
-        final OrderRow row = row(read, OrderStatus.CANCELLED);
-        return cancelled(instrument, new OrderRow(row.orderId(), change.clientOrderId(), row.accountId(), row.instrumentId(),
-            row.side(), row.orderType(), row.timeInForce(), change.priceTicks(), change.quantityLots(), row.quoteAmount(),
-            change.executedLots(), executedQuote, row.status(), null, row.timestampNs(), row.updatedNs(), row.terms()));
-    }
-
-    static Map<String, Object> cancelled(final Instrument instrument, final OrderRow row) {
-        final String clientOrderId = Spelling.clientOrderId(row.clientOrderId(), row.orderId());
+    static Map<String, Object> cancelled(final Instrument instrument, final OrderState order) {
+        final String clientOrderId = Spelling.clientOrderId(order.clientOrderId(), order.orderId());
         final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
-            "origClientOrderId", clientOrderId, "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()),
+            "origClientOrderId", clientOrderId, "orderId", order.orderId(), "orderListId", listId(order.entry().orderListId()),
             "clientOrderId", clientOrderId, "transactTime", System.currentTimeMillis());
-        answer.putAll(state(instrument, row));
+        answer.putAll(state(instrument, order));
         return answer;
     }
 
@@ -117,25 +100,17 @@ final class OrderTexts {
             "isMaker", trade.isMaker(), "isBestMatch", true);
     }
 
-    static Map<String, Object> order(final Instrument instrument, final OpenOrder order) {
-        return order(instrument, row(order, order.executedLots() == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED),
-            order.isWorking());
-    }
-
-    static Map<String, Object> order(final Instrument instrument, final OrderRow row) {
-        return order(instrument, row, row.terms().stopPriceTicks() == 0 || row.terms().triggeredNs() != 0);
-    }
-
-    private static Map<String, Object> order(final Instrument instrument, final OrderRow row, final boolean isWorking) {
-        final long timeMs = TimeUnit.NANOSECONDS.toMillis(row.timestampNs());
+    static Map<String, Object> order(final Instrument instrument, final OrderState order) {
+        final boolean isWorking = order.isWorking();
+        final long timeMs = TimeUnit.NANOSECONDS.toMillis(order.entry().timestampNs());
         final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
-            "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()),
-            "clientOrderId", Spelling.clientOrderId(row.clientOrderId(), row.orderId()));
-        answer.putAll(state(instrument, row));
-        answer.putAll(Json.object("stopPrice", Spelling.price(instrument, row.terms().stopPriceTicks()),
-            "icebergQty", Spelling.quantity(instrument, row.terms().displayLots()), "time", timeMs,
-            "updateTime", TimeUnit.NANOSECONDS.toMillis(row.updatedNs()), "isWorking", isWorking,
-            "workingTime", isWorking ? Math.max(timeMs, TimeUnit.NANOSECONDS.toMillis(row.terms().triggeredNs())) : -1));
+            "orderId", order.orderId(), "orderListId", listId(order.entry().orderListId()),
+            "clientOrderId", Spelling.clientOrderId(order.clientOrderId(), order.orderId()));
+        answer.putAll(state(instrument, order));
+        answer.putAll(Json.object("stopPrice", Spelling.price(instrument, order.terms().stopPriceTicks()),
+            "icebergQty", Spelling.quantity(instrument, order.terms().displayLots()), "time", timeMs,
+            "updateTime", TimeUnit.NANOSECONDS.toMillis(order.updatedNs()), "isWorking", isWorking,
+            "workingTime", isWorking ? Math.max(timeMs, TimeUnit.NANOSECONDS.toMillis(order.triggeredNs())) : -1));
         return answer;
     }
 
@@ -147,37 +122,27 @@ final class OrderTexts {
         return orderListId == 0 ? -1 : orderListId;
     }
 
-    static Map<String, Object> state(final Instrument instrument, final OrderRow row) {
+    static Map<String, Object> state(final Instrument instrument, final OrderState order) {
         final Map<String, Object> state = Json.object(
-            "price", Spelling.price(instrument, row.priceTicks()),
+            "price", Spelling.price(instrument, order.priceTicks()),
             // An order by amount has no quantity except the executed one.
-            "origQty", Spelling.quantity(instrument, row.quantityLots() == 0 ? row.executedLots() : row.quantityLots()),
-            "executedQty", Spelling.quantity(instrument, row.executedLots()),
-            "origQuoteOrderQty", Spelling.quote(instrument, row.quoteAmount()),
-            "cummulativeQuoteQty", Spelling.quote(instrument, row.executedQuote()),
-            "status", status(row.status()),
-            "timeInForce", Spelling.timeInForce(row.timeInForce()), "type", row.orderType(), "side", row.side(),
-            "selfTradePreventionMode", row.terms().selfTradePrevention());
-        if (row.terms().stopPriceTicks() != 0) {
-            state.put("stopPrice", Spelling.price(instrument, row.terms().stopPriceTicks()));
+            "origQty", Spelling.quantity(instrument, order.quantityLots() == 0 ? order.executedLots() : order.quantityLots()),
+            "executedQty", Spelling.quantity(instrument, order.executedLots()),
+            "origQuoteOrderQty", Spelling.quote(instrument, order.terms().quoteAmount()),
+            "cummulativeQuoteQty", Spelling.quote(instrument, order.executedQuote()),
+            "status", status(order.status()),
+            "timeInForce", Spelling.timeInForce(order.terms().timeInForce().name()), "type", order.terms().type(),
+            "side", order.side(), "selfTradePreventionMode", order.terms().selfTradePrevention());
+        if (order.terms().stopPriceTicks() != 0) {
+            state.put("stopPrice", Spelling.price(instrument, order.terms().stopPriceTicks()));
         }
-        if (row.terms().trailingDeltaBasisPoints() != 0) {
-            state.put("trailingDelta", row.terms().trailingDeltaBasisPoints());
+        if (order.terms().trailingDeltaBasisPoints() != 0) {
+            state.put("trailingDelta", order.terms().trailingDeltaBasisPoints());
         }
-        if (row.terms().displayLots() != 0) {
-            state.put("icebergQty", Spelling.quantity(instrument, row.terms().displayLots()));
+        if (order.terms().displayLots() != 0) {
+            state.put("icebergQty", Spelling.quantity(instrument, order.terms().displayLots()));
         }
-        row.terms().labels().forEach((label, value) -> state.put(label.binanceName(), value));
+        order.terms().labels().forEach((label, value) -> state.put(label.binanceName(), value));
         return state;
-    }
-
-    private static OrderRow row(final OpenOrder order, final OrderStatus status) {
-        final NewOrder terms = order.terms();
-        return new OrderRow(order.orderId(), terms.clientOrderId(), 0, order.instrumentId(), order.side().name(),
-            terms.type().name(), terms.timeInForce().name(), terms.priceTicks(), terms.quantityLots(), terms.quoteAmount(),
-            order.executedLots(), order.executedQuote(), status, null, order.timestampNs(), order.updatedNs(),
-            new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0, terms.displayLots(),
-                terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(), order.orderListId(),
-                terms.labels(), terms.flags()));
     }
 }

@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
@@ -52,7 +53,7 @@ public final class PastEndpoints {
         readYourWrites.awaitAccount(call.accountId());
         return HttpAnswer.ok(history.orders().inOrder(
             call.accountId(), instrument.instrumentId(), orderId, fromNs, toNs, isFromStart, limit).stream()
-            .map(row -> OrderTexts.order(instrument, row)).toList());
+            .map(row -> OrderTexts.order(instrument, OrderState.of(row))).toList());
     }
 
     private HttpAnswer trades(final Call call) {
