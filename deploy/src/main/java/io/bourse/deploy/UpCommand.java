@@ -120,7 +120,7 @@ final class UpCommand implements Callable<Integer> {
             release(lock);
             throw e;
         }
-        progress.step(folder.identity().orElseThrow() == Identity.DEMO ? "a demo with play money" : "a real exchange");
+        progress.step(folder.identity().orElseThrow() == Identity.DEMO ? "a demo with play money" : "a production exchange");
         progress.step("data in " + folder.root() + ", log in " + folder.log());
         RunFile.delete(folder);
         return lock;

@@ -154,7 +154,7 @@ class CommandsTest {
         final String port = Integer.toString(FreePorts.tcp());
         folder.prepare(1);
         folder.markIdentity(Optional.of(Identity.DEMO));
-        assertRefused("cannot become a real exchange", "up", "--identity", "signed", "--http-port", port, "--data", data());
+        assertRefused("cannot become a production exchange", "up", "--identity", "signed", "--http-port", port, "--data", data());
         folder.markIdentity(Optional.of(Identity.SIGNED));
         assertRefused("cannot become a demo", "cluster", "up", "--identity", "demo", "--http-port", port, "--data", data());
         assertEquals(Optional.of(Identity.SIGNED), folder.identity());

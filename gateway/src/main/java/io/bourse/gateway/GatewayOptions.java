@@ -93,7 +93,7 @@ public final class GatewayOptions extends ClientOptions {
 
     @Option(names = "--identity", defaultValue = "signed", paramLabel = "demo|signed",
         description = "signed: every request of a user needs a signature or a session; demo: it may also just name a demo " +
-            "user, possible only on a loopback address and never at a real exchange. Default: ${DEFAULT-VALUE}")
+            "user, possible only on a loopback address and never at a production exchange. Default: ${DEFAULT-VALUE}")
     private Identity identity;
 
     @Option(names = "--auto-settle", defaultValue = "false", arity = "1", paramLabel = "true|false",

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Tells the operator of a real exchange, which starts empty, how to list a market. */
 public final class FirstMarket {
     private static final String STEPS = """
-        This real exchange has no market yet. List the first one on the operator's page, or like this:
+        This production exchange has no market yet. List the first one on the operator's page, or like this:
           ./bourse operator add owner --out owner.json --data '%1$s'
           ./bourse api POST /api/v1/admin/assets '{"symbol":"BTC","decimals":8}' --key owner.json --url %2$s
           ./bourse api POST /api/v1/admin/assets '{"symbol":"USDC","decimals":6}' --key owner.json --url %2$s

@@ -36,8 +36,8 @@ public final class FolderKind {
     public static void requireSame(final DataFolder folder, final Identity identity, final Optional<Identity> option) {
         if (option.orElse(identity) != identity) {
             throw new StartupException(folder.root() + (identity == Identity.DEMO
-                ? " holds a demo with play money, which cannot become a real exchange"
-                : " holds a real exchange, which cannot become a demo")
+                ? " holds a demo with play money, which cannot become a production exchange"
+                : " holds a production exchange, which cannot become a demo")
                 + "; start it without --identity, or choose another folder with --data DIR");
         }
     }
@@ -56,7 +56,7 @@ public final class FolderKind {
         if (option.isEmpty() && (signUps == SignUps.BOTH || signUps == SignUps.NONE && mayBeReal)) {
             throw new StartupException(folder.root() + " does not say whether its money is real, and it has "
                 + (signUps == SignUps.BOTH ? "users of both kinds" : "no users")
-                + "; fix it permanently with --identity signed (a real exchange) or --identity demo (play money)");
+                + "; fix it permanently with --identity signed (a production exchange) or --identity demo (play money)");
         }
         return identity(signUps, option.orElse(Identity.DEMO));
     }
