@@ -3,7 +3,7 @@
 import { api } from './api.js';
 import { INTERVALS } from './bars.js';
 import { Book } from './book.js';
-import { brand, languageChoice } from './controls.js';
+import { brand, languageChoice, revealCurrentLink } from './controls.js';
 import { firstBook } from './first-book.js';
 import { html, nothing, render } from './lib/lit-html-3.3.3/lit-html.js';
 import { language, moment, time } from './locale.js';
@@ -275,6 +275,7 @@ drawWith(() => {
   }
   const account = isOnPage() && state.areMarketsRead ? pages?.accountPage() : null;
   render(page(account), document.body);
+  revealCurrentLink();
   if (state.areMarketsRead) {
     document.getElementById('first-book')?.remove();
     // Defer loading the dialogs until the book is shown.

@@ -1,7 +1,7 @@
 // How assets and their amounts are shown.
 
 import { html } from './lib/lit-html-3.3.3/lit-html.js';
-import { language, number } from './locale.js';
+import { language, number, padded } from './locale.js';
 import { shortened } from './numbers.js';
 import { state } from './state.js';
 
@@ -25,8 +25,11 @@ export function assetLabel(asset) {
   return html`<b class="asset" data-letter=${asset[0]} .style=${`--hue:${hue}`}>${asset}</b> <small>${nameOf(asset)}</small>`;
 }
 
+/** @type {(quantity: string, asset: string) => string} An exact amount. The cents of a currency have two digits. */
+export const exact = (quantity, asset) => (CURRENCIES.includes(asset) && /\.\d$/.test(quantity) ? padded(quantity, 2) : number(quantity));
+
 /** A balance with the usual decimals. Its tooltip has all of them. @type {(quantity: string, asset: string) => unknown} */
 export function balance(quantity, asset) {
   const short = state.isExact ? quantity : shortened(quantity, [...CURRENCIES, ...STABLE_COINS].includes(asset) ? 2 : 8);
-  return short === quantity ? number(quantity) : html`<abbr title=${number(quantity)}>${number(short, short.split('.')[1].length)}</abbr>`;
+  return short === quantity ? exact(quantity, asset) : html`<abbr title=${number(quantity)}>${number(short, short.split('.')[1].length)}</abbr>`;
 }

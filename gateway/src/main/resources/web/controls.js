@@ -169,3 +169,16 @@ export const brand = {
   terms: document.documentElement.dataset.terms,
   support: document.documentElement.dataset.support,
 };
+
+/** @type {Element | null} */
+let revealed = null;
+
+/** On a phone, a menu is one row that scrolls. This centres its current link when that has changed. */
+export function revealCurrentLink() {
+  const link = document.querySelector('nav > a[aria-current=page]');
+  if (link && link !== revealed) {
+    const { left, right } = link.getBoundingClientRect();
+    link.parentElement?.scrollBy((left + right - innerWidth) / 2, 0);
+  }
+  revealed = link;
+}

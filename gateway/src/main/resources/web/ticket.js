@@ -58,9 +58,10 @@ export function isByAmount(ticket) {
   return ticket.kind === 'MARKET' && ticket.side === 'BUY' && ticket.isByAmount;
 }
 
-/** Whether exit orders can be attached. They require a known quantity, and in a perpetual a position that opens at once. */
+/** Whether exit orders can be attached. They require a known quantity, and in a perpetual an order that is not a stop. */
 export function hasExits(ticket) {
-  return isPerpetual(ticket.market) ? ticket.kind === 'MARKET' && !ticket.reduceOnly : !isByAmount(ticket) && !KINDS[ticket.kind].isPair;
+  return isPerpetual(ticket.market) ? ['MARKET', 'LIMIT'].includes(ticket.kind) && !ticket.reduceOnly
+    : !isByAmount(ticket) && !KINDS[ticket.kind].isPair;
 }
 
 /** Returns the market's scales and steps in integer units. */
@@ -190,8 +191,8 @@ function checked(ticket, field, decimals, step) {
 
 /**
  * Builds the linked orders. Returns `{exits, listType}`, or an error as `orderOf` does. Exit orders close the position, and two
- * of them form an OCO pair. For an OCO ticket the linked order is the stop. The exits of a perpetual are not linked, and are only
- * checked against its `mark` price.
+ * of them form an OCO pair. For an OCO ticket the linked order is the stop. The exits of a perpetual are not linked, and must not
+ * have been reached by its `mark` price.
  */
 export function exitsOf(ticket, market, mark = '') {
   const units = unitsOf(market);
@@ -222,6 +223,9 @@ export function exitsOf(ticket, market, mark = '') {
     const isAbove = parse(ticket[field], units.priceDecimals) > entry;
     if (entry && isAbove !== (isBuy === (field === 'profit'))) {
       return { field, problem: 'wrongSide' };
+    }
+    if (Number(mark) && isAbove !== (Number(price.text) > Number(mark))) {
+      return { field, problem: 'reached' };
     }
     const quantity = shortText(parse(ticket.quantity, units.quantityDecimals), units.quantityDecimals);
     const common = { side: isBuy ? 'SELL' : 'BUY', quantity };

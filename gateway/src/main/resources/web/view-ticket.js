@@ -56,7 +56,7 @@ export function orderTicket() {
         ${choice('stp', t.stp, STP_MODES, t.stpModes)}
       </details>
       ${isSpot ? figures() : nothing}
-      ${button(futures?.ticketFigures())}
+      ${button(isSpot ? [availableFigure()] : futures?.ticketFigures())}
       ${state.user && isSpot ? wallet() : nothing}
     </form>`;
 }
@@ -148,28 +148,31 @@ function wallet() {
       <th scope="row">${asset}</th><td>${tradable(available, asset)}</td><td>${tradable(locked, asset)}</td></tr>`)}</table>`;
 }
 
+function availableFigure() {
+  const { available, asset } = availableBalance();
+  const deposit = state.user ? html`<a href=${`#/deposit?${new URLSearchParams({ asset })}`}>${t.deposit}</a>` : '–';
+  return [t.available, Number(available) ? `${tradable(available, asset)} ${asset}` : deposit];
+}
+
 function figures() {
   const { ticket, book } = state;
   const market = ownMarket();
-  const { available, asset } = availableBalance();
   const { average, fee, isThin } = estimate(ticket, market, book);
   const units = unitsOf(market);
   const received = ticket.side === 'BUY' ? market.base : market.quote;
-  const deposit = state.user ? html`<a href=${`#/deposit?${new URLSearchParams({ asset })}`}>${t.deposit}</a>` : '–';
   return review([
-    [t.available, Number(available) ? `${tradable(available, asset)} ${asset}` : deposit],
     [t.average, average === null ? '–' : `${number(text(average, units.priceDecimals), units.priceDecimals)} ${market.quote}`],
     [t.fee, fee === null ? percent(Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0)) : `${number(fee)} ${received}`],
   ], isThin ? [t.thin] : []);
 }
 
-function button(futuresFigures = []) {
+function button(moreFigures = []) {
   const { ticket, market, isSending, user } = state;
   const isBuy = ticket.side === 'BUY';
   const isOpen = ['TRADING', 'AUCTION'].includes(market.state);
   const label = !user ? (isDemo ? t.first : t.logInFirst) : isSending ? t.sending : `${isBuy ? t.buy : t.sell} ${market.base}`;
   // Not disabled while it sends: a disabled button loses the focus.
-  return html`<div class="send">${review([[t.value, valueText()], ...futuresFigures], warnings().map(warningText))}
+  return html`<div class="send">${review([[t.value, valueText()], ...moreFigures], warnings().map(warningText))}
     <p id="problem" role="alert">${isOpen ? problemText() : t.notTrading(`${market.base}/${market.quote}`, t.states[market.state])}</p>
     <button type="submit" id="send" class=${isBuy ? 'buy' : 'sell'} ?disabled=${!isOpen && user} aria-disabled=${isSending}
       @click=${(event) => event.detail > 1 && event.preventDefault()}>${label}</button></div>`;

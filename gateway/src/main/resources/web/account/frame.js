@@ -1,9 +1,9 @@
 // The parts from which the pages of the account are put together.
 
+import { exact } from '../assets.js';
 import { table } from '../controls.js';
 import { whenSent } from '../dialogs.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
-import { number } from '../locale.js';
 import { changed, notify, state } from '../state.js';
 import { t } from '../texts.js';
 
@@ -45,7 +45,7 @@ export const card = (title, content, tools = nothing) => html`<section class="ca
 export const rows = (content) => html`<div class="rows" tabindex="0">${table(content)}</div>`;
 
 /** @type {(quantity: string, asset: string) => string} */
-export const coins = (quantity, asset) => `${number(quantity)} ${asset}`;
+export const coins = (quantity, asset) => `${exact(quantity, asset)} ${asset}`;
 
 /** @type {(text: string | null | undefined) => unknown} */
 export const code = (text) => (text ? html`<code>${text}</code>` : null);

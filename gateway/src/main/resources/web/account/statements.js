@@ -1,11 +1,11 @@
 // The user's figures: statements, fees and the proof of reserves.
 
 import { api, call, own } from '../api.js';
-import { assetLabel, balance } from '../assets.js';
+import { assetLabel, balance, exact } from '../assets.js';
 import { dateField, review, save } from '../controls.js';
 import { shortText } from '../decimals.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
-import { moment, number, percent } from '../locale.js';
+import { moment, percent } from '../locale.js';
 import { csv } from '../orders.js';
 import { state } from '../state.js';
 import { errorText, t } from '../texts.js';
@@ -71,8 +71,8 @@ export const fees = {
 
 /** @param {Row[]} methods */
 const paymentFees = (methods) => (!methods.length ? nothing : card(t.transfers, rows({ rows: methods, empty: '', columns: [
-  [t.asset, (row) => assetLabel(row.asset)], [t.network, (row) => row.network ?? t.bank], [t.minDeposit, (row) => number(row.min_deposit), 'right'],
-  [t.minWithdrawal, (row) => number(row.min_withdrawal), 'right'], [t.withdrawalFee, (row) => number(row.withdrawal_fee), 'right'],
+  [t.asset, (row) => assetLabel(row.asset)], [t.network, (row) => row.network ?? t.bank], [t.minDeposit, (row) => exact(row.min_deposit, row.asset), 'right'],
+  [t.minWithdrawal, (row) => exact(row.min_withdrawal, row.asset), 'right'], [t.withdrawalFee, (row) => exact(row.withdrawal_fee, row.asset), 'right'],
 ] })));
 
 /** @type {import('./frame.js').Page<Row | null>} */
@@ -88,8 +88,8 @@ export const reserves = {
     return card(t.reserves, [
       html`<div class="stack">${review([[t.time, moment(proof.timestamp)], [t.root, code(proof.root)]])}</div>`,
       rows({ rows: proof.trees, empty: t.noBalances, columns: [[t.asset, (row) => assetLabel(row.asset)],
-        [t.yourBalance, (row) => number(shortText(mine(row), row.decimals)), 'right'],
-        [t.allBalances, (row) => number(shortText(BigInt(row.units), row.decimals)), 'right']] }),
+        [t.yourBalance, (row) => exact(shortText(mine(row), row.decimals), row.asset), 'right'],
+        [t.allBalances, (row) => exact(shortText(BigInt(row.units), row.decimals), row.asset), 'right']] }),
       html`<p>${t.reservesHint}</p><p>${code(`node verify-reserves.mjs proof.json ${state.user.id ?? state.user.userId} ROOT`)}</p>`,
     ], button(t.saveProof, () => save('proof.json', [JSON.stringify(proof)])));
   },

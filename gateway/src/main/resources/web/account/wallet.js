@@ -43,15 +43,24 @@ function currency() {
 }
 
 /**
- * The price of an asset by the last trades of at most two markets; 0 if there is none. It is only for an estimate.
- * @type {(asset: string, unit: string, markets: Row[], hops?: number) => number}
+ * The price of an asset by the last trades of the fewest markets; 0 if there is none. It is only for an estimate.
+ * @type {(asset: string, unit: string, markets: Row[]) => number}
  */
-function priceOf(asset, unit, markets, hops = 2) {
-  const routes = (/** @type {number} */ left) => markets.map(({ symbol, base, quote }) => {
-    const last = Number(state.tickers.get(symbol)?.lastPrice);
-    return last && base === asset ? last * priceOf(quote, unit, markets, left) : last && quote === asset ? priceOf(base, unit, markets, left) / last : 0;
-  }).find(Boolean);
-  return asset === unit ? 1 : hops === 0 ? 0 : routes(0) || hops > 1 && routes(1) || 0;
+function priceOf(asset, unit, markets) {
+  const prices = new Map([[unit, 1]]);
+  for (const [known, price] of prices) {
+    if (prices.has(asset)) {
+      break;
+    }
+    for (const { symbol, base, quote } of markets.filter((each) => each.base === known || each.quote === known)) {
+      const last = Number(state.tickers.get(symbol)?.lastPrice);
+      const other = base === known ? quote : base;
+      if (last && !prices.has(other)) {
+        prices.set(other, other === base ? price * last : price / last);
+      }
+    }
+  }
+  return prices.get(asset) ?? 0;
 }
 
 /** Leads to a market of the asset, preferably the one against the currency. @param {string} asset @param {string} unit */

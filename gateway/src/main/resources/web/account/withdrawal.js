@@ -1,7 +1,7 @@
 // A withdrawal, and the addresses to which one can go.
 
 import { api, call, newId, own } from '../api.js';
-import { assetOption, balance } from '../assets.js';
+import { assetOption, balance, exact } from '../assets.js';
 import { choice, numberField, review } from '../controls.js';
 import { decimalsOf, parse, shortText } from '../decimals.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
@@ -83,7 +83,7 @@ function confirm(asset, to, amounts) {
   const action = async () => {
     await api.withdraw(asset, amount, draft.key, to?.address_id);
     edit({ amount: '', sent: '' });
-    notify(t.withdrawn(number(amount), asset));
+    notify(t.withdrawn(exact(amount, asset), asset));
     location.hash = address('wallet');
   };
   const lines = [...amounts, [t.network, to?.network], [t.toAddress, code(to?.address)], [to?.network ? t.memo : t.accountHolder, to?.memo]].filter(([, value]) => value);

@@ -41,7 +41,7 @@ async function setExit(position, type, price) {
   }
 }
 
-/** Sends the exits of a ticket whose market order has been executed. The exchange takes them only for an open position. @param {Row} ticket */
+/** Sends the exits of a ticket after its order. The exchange takes them for an open position, or for a resting entry. @param {Row} ticket */
 export async function protect(ticket) {
   const position = { market: ticket.market, position_quantity: ticket.side === 'BUY' ? '1' : '-1' };
   const wanted = hasExits(ticket) ? [['STOP_LOSS', ticket.loss], ['TAKE_PROFIT', ticket.profit]] : [];

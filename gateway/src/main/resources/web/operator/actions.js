@@ -1,7 +1,8 @@
 // Operator actions. Each has a button `label`, a `title`, a required `scope` (default OPERATE), the `method` (default POST),
 // `path` and fixed `body` of its request, input `fields`, and a description of its `effect`. `warnings` are about unusual values,
 // `result` describes the answer, and `next` turns the values into another action, or into the text of a problem. `send` takes
-// the place of the one request, and an action that `isHarmless` needs no confirmation.
+// the place of the one request, and an action that `isHarmless` needs no confirmation. A field with several inputs draws them
+// with `control`, and makes one value of them with `read`. `lines` are fixed names and values to review.
 
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';

@@ -1,7 +1,7 @@
 // Entry point of the operator page: logs in, then polls and renders the view named in the URL.
 
 import { api, call, identify } from '../api.js';
-import { brand, languageChoice } from '../controls.js';
+import { brand, languageChoice, revealCurrentLink } from '../controls.js';
 import { html, nothing, render } from '../lib/lit-html-3.3.3/lit-html.js';
 import { language, time } from '../locale.js';
 import { t } from '../texts.js';
@@ -107,6 +107,7 @@ function draw() {
       <span class="space"></span><a href="#own">${session.username.replace('operator:', '')}<span class="role"> (${inWords(session.role)})</span></a>
       <button type="button" @click=${() => logOut()}>${say`Log out`}</button>` : nothing}</header>
     ${session ? content(here) : logInForm()}<footer><span class="space"></span>${languageChoice()}</footer>${actionDialog()}`, document.body);
+  revealCurrentLink();
   document.querySelector('dialog:not([open])')?.showModal();
 }
 

@@ -1,34 +1,54 @@
 // The setting for strict controls, and what waits for a second operator.
 
+import { review } from '../controls.js';
+import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment } from '../locale.js';
+import { nameOf } from './actions.js';
 import { buttons } from './confirmation.js';
-import { code, get, panel, status } from './panel.js';
+import { get, panel, status } from './panel.js';
+import { parseRequest, requestInWords } from './requests.js';
 import { say } from './say.js';
 
 /** @typedef {import('./panel.js').Row} Row */
 
+/** Further users are shown by their ids, until later refreshes have read their names. */
+const NAMES_PER_REFRESH = 10;
+
+/** @type {Map<string, string>} */
+const userNames = new Map();
+
+async function readProposals() {
+  /** @type {Row[]} */
+  const rows = await get('admin/proposals');
+  const unknown = new Set(rows.flatMap((row) => parseRequest(row.proposed_request).userIds).filter((id) => !userNames.has(id)));
+  for (const id of [...unknown].slice(0, NAMES_PER_REFRESH)) {
+    userNames.set(id, await get(`/overview/users/${encodeURIComponent(id)}`).then(nameOf, () => id));
+  }
+  return rows.map((row) => ({ ...row, ...requestInWords(row.proposed_request, userNames) }));
+}
+
 /** The actions for a proposal. An operator agrees by sending its request again. */
 function actions(/** @type {Row} */ row) {
-  const [method, path] = row.proposed_request.split(' ');
+  const { method, path } = parseRequest(row.proposed_request);
   return buttons(
-    { label: say`Approve`, title: row.proposed_request, method, path, scope: row.proposal_type === 'DEPOSIT' ? 'CUSTODY' : 'OPERATE',
+    { label: say`Approve`, title: row.sentence, lines: row.lines, method, path, scope: row.proposal_type === 'DEPOSIT' ? 'CUSTODY' : 'OPERATE',
       effect: say`It is executed at once, unless you have proposed it and it is not due yet.`,
       result: (/** @type {Row} */ answer) => (answer.password ? `${say`The new password is shown only now:`} ${answer.password}` : null) },
-    { label: say`Discard`, title: row.proposed_request, method: 'DELETE', path: `admin/proposals/${row.proposal_id}`,
+    { label: say`Discard`, title: row.sentence, lines: row.lines, method: 'DELETE', path: `admin/proposals/${row.proposal_id}`,
       effect: say`The proposal ends, and nothing is executed.` });
 }
 
 /** @type {import('./panel.js').View<[Row, Row[], Row[]]>} */
 export const proposals = {
   title: say`Proposals`,
-  read: () => Promise.all([get('admin/controls'), get('admin/proposals'), get('/overview/operators')]),
+  read: () => Promise.all([get('admin/controls'), readProposals(), get('/overview/operators')]),
   draw: ([controls, rows, operators]) => [
     panel(say`Strict controls`, [controls], { State: (row) => status(row.is_strict, row.is_strict ? say`on` : say`off`) },
       buttons({ label: controls.is_strict ? say`Turn off` : say`Turn on`, path: 'admin/controls', body: { is_strict: !controls.is_strict },
         effect: say`Under strict controls, loosening a control needs a second operator or a delay of 24 hours.` })),
     panel(say`Proposals`, rows, { Proposed: (row) => moment(row.timestamp),
       Name: (row) => operators.find((each) => each.user_id === row.proposed_by)?.username ?? row.proposed_by,
-      Request: code('proposed_request'), Due: (row) => (row.due ? moment(row.due) : null), Actions: actions },
+      Request: (row) => html`<b>${row.sentence}</b>${review(row.lines)}`, Due: (row) => (row.due ? moment(row.due) : null), Actions: actions },
     undefined, (row) => `${row.proposed_by} ${row.proposed_request}`),
   ],
 };

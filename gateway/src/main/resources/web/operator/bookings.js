@@ -1,8 +1,8 @@
 // The bookings of a bank account: reading a statement, deciding about each booking, and the comparison with the ledger.
 
 import { call } from '../api.js';
+import { exact } from '../assets.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
-import { number } from '../locale.js';
 import { sumOf } from '../numbers.js';
 import { optional, text } from './actions.js';
 import { buttons, problemOf } from './confirmation.js';
@@ -71,7 +71,7 @@ async function userIdOf(username) {
 
 /** @type {(label: string, rows: Row[]) => object} */
 const credit = (label, rows) => ({ label, scope: 'CUSTODY', send: () => creditEach(rows),
-  title: say`Credit ${number(sumOf(rows.map((row) => row.quantity)))} ${rows[0].asset}`,
+  title: say`Credit ${exact(sumOf(rows.map((row) => row.quantity)), rows[0].asset)} ${rows[0].asset}`,
   effect: say`The user can use the money at once. This cannot be undone. Each reference is credited once.`,
   result: (/** @type {Row} */ answer) => say`Bookings credited: ${answer.count} of ${rows.length}.` });
 
@@ -88,7 +88,7 @@ const pair = (row) => ({ label: say`Taken back`, scope: 'CUSTODY', path: `admin/
 function decide(row) {
   const isIncoming = row.reference !== null;
   const choices = [...(isIncoming ? ['SENT_BACK', 'CREDITED'] : []), 'OWN', 'PAYOUT', 'VOID', 'OPEN'];
-  return { label: say`Decide`, title: `${row.booking_day}: ${number(row.quantity)} ${row.asset}`, scope: 'CUSTODY', effect: say`This moves no money.`,
+  return { label: say`Decide`, title: `${row.booking_day}: ${exact(row.quantity, row.asset)} ${row.asset}`, scope: 'CUSTODY', effect: say`This moves no money.`,
     hint: isIncoming ? say`Choose open if a held payment is real and was not credited yet.`
       : say`If this debit takes a payment back, choose Taken back beside that payment instead.`,
     fields: [{ name: 'booking_outcome', label: say`This booking is`, choices, shown: (/** @type {string} */ choice) => WORDS[choice] },

@@ -38,6 +38,9 @@ export function buttons(...actions) {
 function show(next) {
   open = next;
   page.draw();
+  if (next?.problem) {
+    document.querySelector('dialog .problem').scrollIntoView({ block: 'nearest' });
+  }
 }
 
 const close = () => document.querySelector('dialog').close();
@@ -46,6 +49,14 @@ async function onFilled(event) {
   event.preventDefault();
   const values = valuesOf(event.target);
   const { fields, next } = open.action;
+  for (const { name, read } of fields.filter((field) => field.read)) {
+    const { value, problem } = read(values);
+    if (problem) {
+      show({ ...open, problem });
+      return;
+    }
+    values[name] = value;
+  }
   const wrong = fields.find(({ name, decimals }) => decimals !== undefined && decimalsOf(values[name].replace(/(\.\d*?)0+$/, '$1')) > decimals);
   const asked = open;
   const following = !wrong && next && await Promise.resolve(next(values)).catch(problemOf);
@@ -83,8 +94,11 @@ async function send(event) {
   page.read();
 }
 
-function input({ name, label, value = '', choices, shown = String, type = 'text', unit, isOptional }) {
+function input({ name, label, value = '', choices, shown = String, type = 'text', unit, isOptional, control }) {
   const present = type === 'file' ? '' : String(open.values[name] ?? value ?? '');
+  if (control) {
+    return control(present);
+  }
   if (type === 'number' && !choices) {
     return numberField({ name, label, unit, value: present, isRequired: !isOptional });
   }
@@ -106,7 +120,7 @@ function step({ action, isFilled, values, isSending, answer }) {
   }
   const lines = fields.filter(({ name, type }) => type !== 'password' && values[name] !== '')
     .map(({ name, label, type, unit = '', shown = String }) => [label, type === 'number' ? `${number(values[name])} ${unit}` : shown(values[name])]);
-  return html`<form>${review(lines, [typeof effect === 'function' ? effect(values) : effect])}
+  return html`<form>${review([...action.lines ?? [], ...lines], [typeof effect === 'function' ? effect(values) : effect])}
     ${warnings?.(values).map((text) => html`<p class="danger">${text}</p>`)}<p>${say`The audit log records this under your name.`}</p>
     <div class="pair"><button type="button" ?disabled=${isSending}
         @click=${fields.length ? () => show({ ...open, isFilled: false }) : close}>${fields.length ? say`Back` : say`Cancel`}</button>

@@ -39,6 +39,9 @@ const ORDER = { Order: (row) => row.order_id, Time: when, Market: (row) => row.m
     title: say`Cancel order ${row.order_id}: ${inWords(row.side)} ${orderQuantity(row)} in ${row.market}`,
     effect: say`The order ends, and its money is available to the customer again.` }) : '') };
 
+/** @type {(name: string) => (row: Row) => string} A column with a price that is not on the grid of its market. */
+const computedPrice = (name) => Object.assign((/** @type {Row} */ row) => number(row[name] && Number(row[name]).toPrecision(6)), { kind: 'right' });
+
 /** @type {(position: Row, userId: string) => object} */
 const closing = ({ market }, userId) => ({ label: say`Close position`, title: market, path: `admin/perpetuals/${market}/close-position`,
   body: { customer_id: userId }, effect: say`A market order closes as much of the position as the book takes within the price range.`,
@@ -81,8 +84,8 @@ const TABS = {
     },
     draw: ([positions, wallets], { id }) => [
       panel(say`Positions`, positions, { Market: (row) => row.market, Quantity: amount('position_quantity'),
-        Leverage: (row) => `${inWords(row.margin_mode)} ${row.leverage}×`, 'Entry price': amount('entry_price'), 'Mark price': amount('mark_price'),
-        'Liquidation price': amount('liquidation_price'), 'Unrealised profit': amount('unrealised_profit'),
+        Leverage: (row) => `${inWords(row.margin_mode)} ${row.leverage}×`, 'Entry price': computedPrice('entry_price'), 'Mark price': amount('mark_price'),
+        'Liquidation price': computedPrice('liquidation_price'), 'Unrealised profit': amount('unrealised_profit'),
         Actions: (row) => buttons(closing(row, id)) }, nothing, (row) => row.market),
       panel(say`Futures wallets`, wallets, { Asset: assetCell, Balance: holding('balance'), 'Of which isolated': holding('isolated'),
         'Unrealised profit': holding('profit'), Equity: holding('equity'), Available: holding('available') })],

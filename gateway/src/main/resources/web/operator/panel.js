@@ -1,10 +1,9 @@
 // The parts from which the operator's views are put together.
 
 import { call } from '../api.js';
-import { assetLabel, balance } from '../assets.js';
+import { assetLabel, balance, exact } from '../assets.js';
 import { save, table } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
-import { number } from '../locale.js';
 import { csv } from '../orders.js';
 import { nameOf } from './actions.js';
 import { emptyState } from './empty-states.js';
@@ -37,8 +36,8 @@ export const panel = (title, rows, columns, tools = nothing, key = undefined) =>
     [translated(name), cell, name === 'Actions' ? 'buttons right' : 'kind' in cell ? String(cell.kind) : '']) })}</div></section>`;
 
 /** @type {(name: string, unit?: string) => (row: Row) => string} A column with the number in a field, and the unit in another. */
-export const amount = (name, unit) => Object.assign((/** @type {Row} */ row) => `${number(row[name])} ${unit ? row[unit] : ''}`.trim(),
-  { kind: 'right' });
+export const amount = (name, unit) => Object.assign(
+  (/** @type {Row} */ row) => `${exact(row[name], row[unit ?? 'asset'])} ${unit ? row[unit] : ''}`.trim(), { kind: 'right' });
 
 /** @type {(name: string) => (row: Row) => unknown} A column with a sum in the row's asset, which has the usual decimals. */
 export const holding = (name) => Object.assign((/** @type {Row} */ row) => row[name] && balance(row[name], row.asset), { kind: 'right' });

@@ -1,10 +1,12 @@
 // Wallets, deposits, withdrawals and corrections of all customers.
 
+import { exact } from '../assets.js';
 import { nothing } from '../lib/lit-html-3.3.3/lit-html.js';
-import { moment, number } from '../locale.js';
+import { moment } from '../locale.js';
 import { depositResult, nameOf, ofWithdrawal } from './actions.js';
 import { buttons, isWaiting } from './confirmation.js';
 import { amount, assetCell, code, cut, get, holding, link, PAGE, panel, status, userLink } from './panel.js';
+import { parseRequest } from './requests.js';
 import { inWords, say } from './say.js';
 
 /** @typedef {import('./panel.js').Row} Row */
@@ -70,7 +72,7 @@ function networkActions({ network, network_state: state }) {
 }
 
 const approval = (/** @type {Row} */ row) => ({ label: say`Approve`, scope: 'CUSTODY', path: `admin/users/${row.user.user_id}/deposit`,
-  title: say`Approve ${number(row.quantity)} ${row.asset} for ${nameOf(row.user)}`, effect: say`The user can use the money at once. This cannot be undone.`,
+  title: say`Approve ${exact(row.quantity, row.asset)} ${row.asset} for ${nameOf(row.user)}`, effect: say`The user can use the money at once. This cannot be undone.`,
   body: { asset: row.asset, quantity: row.quantity, reference: row.reference }, result: (/** @type {any} */ answer) => depositResult(answer, row.user) });
 
 /**
@@ -116,7 +118,7 @@ cut(rows.slice(0, PAGE), 'oldest'), (row) => row.withdrawal_id);
 
 /** @type {(rows: Row[], proposals: Row[]) => Row[]} */
 const withRejections = (rows, proposals) => rows.map((row) => ({ ...row,
-  isDisputed: proposals.some((each) => each.proposed_request.startsWith(`POST /api/v1/admin/withdrawals/${row.withdrawal_id}?`)) }));
+  isDisputed: proposals.some((each) => parseRequest(each.proposed_request).place === `withdrawals/${row.withdrawal_id}`) }));
 
 /** @type {import('./panel.js').View<[Row, Row[], Row[], Row, Row[], Row, Row[]]>} */
 export const payments = {
@@ -153,7 +155,7 @@ export const corrections = {
     Operators: (row) => row.approved_by.map((/** @type {string} */ id) => operators.find((each) => each.user_id === id)?.username ?? id).join(', '),
     Status: (row) => inWords(row.status),
     Actions: ({ user_id: id, status: state, direction, asset, quantity, reason, reference }) => (isWaiting({ status: state }) ? buttons({
-      label: say`Approve`, title: say`Approve: ${inWords(direction)} ${number(quantity)} ${asset}, user ${id}`, path: `admin/users/${id}/corrections`,
+      label: say`Approve`, title: say`Approve: ${inWords(direction)} ${exact(quantity, asset)} ${asset}, user ${id}`, path: `admin/users/${id}/corrections`,
       body: { direction, asset, quantity, reason, reference }, effect: say`The balance changes at once, if you are not the one who has proposed it.`,
     }) : null) },
   rows.length === PAGE ? link(say`Older`, 'corrections', { before: rows[PAGE - 1].timestamp }) : say`Propose one on the page of a user.`,

@@ -1,19 +1,24 @@
 // Lists perpetuals, and shows their open interest, insurance funds, index sources and the accounts at risk.
 
 import { newId } from '../api.js';
+import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, percent } from '../locale.js';
 import { asset, decimal, fees, integer, marketWarnings, ofMarket, optional, steps, text } from './actions.js';
+import { bracketsField } from './brackets.js';
+import { priceChart } from './charts.js';
 import { buttons } from './confirmation.js';
-import { amount, get, holding, panel, status, userLink } from './panel.js';
+import { amount, get, holding, link, panel, status, userLink } from './panel.js';
 import { marketFor } from './proposal.js';
 import { inWords, say } from './say.js';
+import { stressPanels } from './stress.js';
 
 /** @typedef {import('./panel.js').Row} Row */
 
 const FRESH_MS = 10_000;
+const HISTORY_MINUTES = 120;
 
 /** @param {Row} terms */
-const termFields = (terms) => [text('brackets', say`Brackets, each as floor:leverage:maintenance in millionths`, terms.brackets),
+const termFields = (terms) => [bracketsField(terms.brackets),
   decimal('max_position_notional', say`Largest value of a position`, terms.max_position_notional),
   decimal('max_open_interest', say`Largest open interest`, terms.max_open_interest),
   text('source_weights', say`Weights of the index sources`, terms.source_weights),
@@ -51,15 +56,6 @@ const payment = (row) => ({ label: say`Pay in or out`, title: row.symbol, path: 
   fields: [decimal('amount', say`Quantity`, '', row.quote), optional(text('other_user_id', say`User id, or empty for the collected fees`))],
   effect: say`A positive amount goes into the fund. A negative amount goes to the user once a second operator approves it.` });
 
-/** @type {Row[]} The result of the last stress test. It reads all positions, so it is not repeated with each refresh. */
-let stressed = [];
-
-const stressTest = { label: say`Stress test`, scope: 'READ', isHarmless: true, fields: [decimal('move_percent', say`Move of all prices`, '-20', '%')],
-  async send(/** @type {Row} */ query) {
-    stressed = await get('admin/perpetuals/stress', query);
-    return stressed;
-  } };
-
 /** @type {import('./panel.js').View<[Row, Row[], Row[]]>} */
 export const perpetuals = {
   title: say`Perpetuals`,
@@ -80,13 +76,32 @@ export const perpetuals = {
         Position: amount('fund_quantity', 'base'), Actions: (row) => buttons(payment(row)) }, undefined, symbol),
       panel(say`Accounts at risk`, risks.at_risk, { User: (row) => row.user_id && userLink(row), Market: (row) => row.market ?? row.asset,
         Equity: holding('equity'), 'Maintenance margin': holding('maintenance_margin') }, say`Margin calls: ${risks.at_risk_count}`),
-      panel(say`Stress test`, stressed, { Market: (row) => row.market, 'Mark price': amount('mark_price'), 'Price after the move': amount('stressed_price'),
-        Liquidated: amount('liquidated_count'), Bankrupt: amount('bankrupt_count'), 'Loss of the fund': amount('fund_loss'),
-        'Uncovered loss': amount('uncovered_loss') }, buttons(rows.length > 0 && stressTest)),
+      stressPanels(rows.length > 0),
       panel(say`Index sources`, parts('sources'), { Market: symbol, Source: (row) => row.source, Price: amount('price'),
-        Time: (row) => status(row.timestamp > Math.max(0, row.nowMs - FRESH_MS), row.timestamp ? moment(row.timestamp) : '–') }),
+        Time: (row) => status(row.timestamp > Math.max(0, row.nowMs - FRESH_MS), row.timestamp ? moment(row.timestamp) : '–'),
+        History: (row) => link(say`History`, 'sources', { market: row.symbol }) }),
       panel(say`Brackets`, parts('brackets'), { Market: symbol, Value: (row) => say`${number(row.notional_floor)} to ${number(row.notional_cap)}`,
         'Highest leverage': (row) => `${row.max_leverage}×`, 'Maintenance margin': (row) => percent(row.maintenance_ppm) }),
     ];
+  },
+};
+
+/** @type {import('./panel.js').View<{label: string, minutes: Row[]}[]>} What the index sources of a market have reported. */
+export const sources = {
+  parent: perpetuals,
+  async read({ market, before }) {
+    const chosen = (await get('admin/perpetuals')).perpetuals.find((/** @type {Row} */ row) => row.symbol === market);
+    return Promise.all((chosen?.sources ?? []).map(async (/** @type {Row} */ { source }) => ({ label: `${say`Source`} ${source}`,
+      minutes: await get(`admin/perpetuals/${market}/sources`, { source, before_time: before, limit: HISTORY_MINUTES }) })));
+  },
+  draw(found, { market }) {
+    const times = [...new Set(found.flatMap((line) => line.minutes.map((each) => each.timestamp)))].sort((one, other) => other - one)
+      .slice(0, HISTORY_MINUTES);
+    const lines = found.map((line) => ({ ...line, minutes: line.minutes.filter((each) => each.timestamp >= times.at(-1)) }));
+    const range = (/** @type {Row | undefined} */ prices) => prices && say`${number(prices.low)} to ${number(prices.high)}`;
+    const columns = lines.map(({ label, minutes }) => [label, (/** @type {Row} */ row) => range(minutes.find((each) => each.timestamp === row.ms))]);
+    return [times.length ? html`<div class="charts tall">${priceChart(market, lines)}</div>` : nothing,
+      panel(say`Index sources`, times.map((ms) => ({ ms })), { Time: (row) => moment(row.ms), ...Object.fromEntries(columns) },
+        times.length === HISTORY_MINUTES ? link(say`Older`, 'sources', { market, before: times.at(-1) }) : nothing)];
   },
 };

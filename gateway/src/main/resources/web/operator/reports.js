@@ -1,9 +1,10 @@
 // Revenue, volume and liabilities, and the accounts that mostly trade with each other.
 
 import { choice, dateField } from '../controls.js';
-import { html, nothing, svg } from '../lib/lit-html-3.3.3/lit-html.js';
+import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number, utcDay } from '../locale.js';
 import { sumOf } from '../numbers.js';
+import { barChart } from './charts.js';
 import { amount, csvButton, filters, get, holding, panel, userLink } from './panel.js';
 import { say } from './say.js';
 
@@ -74,17 +75,9 @@ const everyDay = (rows, fromMs) => rows.flatMap((row, index) => {
   return [...Array.from({ length: (row.day - firstMs) / DAY_MS }, (_, count) => ({ ...quiet, day: firstMs + count * DAY_MS })), row];
 }).map((row) => ({ ...row, date: date(row.day) }));
 
-/** @param {string} name @param {string} title @param {Row[]} days @param {string} asset */
-function chart(name, title, days, asset) {
-  const highest = days.reduce((most, row) => (Math.abs(row[name]) > Math.abs(most[name]) ? row : most));
-  const height = (/** @type {Row} */ row) => 100 * Math.abs(row[name]) / (Math.abs(highest[name]) || 1);
-  return html`<section class="panel" aria-label=${say`${title} chart`}><div class="head"><h2>${title}</h2><span class="space"></span>
-      <small>${say`at most ${number(highest[name])} ${asset}`}</small></div>
-    <svg viewBox=${`0 0 ${days.length} 100`} preserveAspectRatio="none" role="img" aria-label=${say`${title} by day, as in the table`}>${
-  days.map((row, index) => svg`<rect class=${row[name] < 0 ? 'loss' : ''} x=${index + 0.1} width="0.8" y=${100 - height(row)}
-    height=${height(row)}><title>${utcDay(row.day)}: ${number(row[name])} ${asset}</title></rect>`)}</svg>
-    <div class="scale"><span>${utcDay(days[0].day)}</span><span>${utcDay(days[days.length - 1].day)}</span></div></section>`;
-}
+/** @type {(name: string, title: string, days: Row[], asset: string) => unknown} */
+const chart = (name, title, days, asset) =>
+  barChart(title, days.map((row) => ({ label: utcDay(row.day), value: row[name], isLoss: row[name] < 0 })), asset);
 
 /** @type {import('./panel.js').View<[Row[], Row | undefined, Row]>} */
 export const related = {

@@ -11,7 +11,7 @@ import { customer, customers, SESSION } from './customers.js';
 import { newAsset, newMarket, removal } from './listing.js';
 import { assetCell, cut, get, link, panel, status, userLink } from './panel.js';
 import { corrections, payments } from './payments.js';
-import { perpetuals } from './perpetuals.js';
+import { perpetuals, sources } from './perpetuals.js';
 import { related, reports } from './reports.js';
 import { inWords, say } from './say.js';
 import { today } from './today.js';
@@ -31,6 +31,7 @@ export const VIEWS = {
   audit,
   operators: { title: say`Operators`, read: () => get('/overview/operators'), draw: operators },
   proposals,
+  sources,
   cluster: { title: say`Cluster`, read: () => get('/overview/cluster'), draw: cluster },
   sessions: { title: say`Sessions`, read: () => get('/overview/sessions'), draw: sessions },
   user: customer,

@@ -50,6 +50,7 @@ export const texts = {
     missing: 'Geben Sie eine Zahl ein.', zero: 'Das muss über null liegen.', notANumber: (example) => `Schreiben Sie eine Zahl wie ${example}.`,
     ambiguous: (example) => `Das lässt sich auf zwei Arten lesen. Schreiben Sie es wie ${example}.`,
     offGrid: (step) => `Verwenden Sie Schritte von ${step}.`, past: 'Wählen Sie eine Zeit in der Zukunft.',
+    reached: 'Der Markpreis hat diesen Preis schon überschritten.',
     wrongSide: 'Der Preis muss zwischen Take-Profit und Stop liegen: beim Kauf Take-Profit darüber und Stop darunter, beim Verkauf umgekehrt.',
     noExits: 'Take-Profit und Stop brauchen ein festes Limit und keine Mindestmenge.',
     wrongPair: 'Der Auslösepreis muss beim Kauf über dem Preis liegen, beim Verkauf darunter.',

@@ -47,6 +47,7 @@ export const texts = {
     missing: 'Enter a number.', zero: 'This must be above zero.', notANumber: (example) => `Write a number such as ${example}.`,
     ambiguous: (example) => `This can be read two ways. Write it like ${example}.`,
     offGrid: (step) => `Use steps of ${step}.`, past: 'Choose a time to come.',
+    reached: 'The mark price has passed this price already.',
     wrongSide: 'The price of the order must lie between take profit and stop: profit above and stop below a buy, the other way round for a sell.',
     noExits: 'Take profit and stop need a limit as entered and no minimum quantity.',
     wrongPair: 'The trigger price must be above the price for a buy, and below it for a sell.',

@@ -44,6 +44,7 @@ export const texts = {
     missing: '请输入数字。', zero: '必须大于零。', notANumber: (example) => `请输入数字，例如 ${example}。`,
     ambiguous: (example) => `这个数字有两种读法，请写成 ${example} 的格式。`,
     offGrid: (step) => `必须是 ${step} 的整数倍。`, past: '请选择将来的时间。',
+    reached: '标记价格已越过此价格。',
     wrongSide: '委托价必须在止盈价和止损价之间：买入时止盈价更高、止损价更低，卖出时相反。',
     noExits: '止盈止损需要按输入价格下单，且不能设置最小成交量。',
     wrongPair: '买入时触发价必须高于委托价，卖出时必须低于委托价。',

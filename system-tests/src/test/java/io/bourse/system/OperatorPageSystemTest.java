@@ -113,7 +113,7 @@ final class OperatorPageSystemTest {
         act(row(page, "GOLD_USDC"), "Filters", "min_quantity", "0.5");
         assertThat(row(page, "GOLD_USDC")).containsText("0.5 to 5,000");
         OperatorPage.review(row(page, "BTC_USDT"), "Fees", "fee_tier", "2", "maker_fee_ppm", "-0.005", "taker_fee_ppm", "0.03");
-        confirmWithASecondOperator(page, "fiona", "/fees?");
+        confirmWithASecondOperator(page, "fiona", "Change the fees of");
         assertThat(panel(page, "Fees of other tiers")).containsText("-0.005 %");
 
         OperatorPage.review(row(page, "ETH_USDT"), "State", "state", "HALT");
@@ -156,7 +156,7 @@ final class OperatorPageSystemTest {
         act(user, "Settings", "fee_tier", "3");
         assertThat(user.locator("[data-title='Fee tier']")).hasText("3");
         OperatorPage.review(user, "Reset password", "second_factor", "remove");
-        confirmWithASecondOperator(page, "paula", "/password?");
+        confirmWithASecondOperator(page, "paula", "Reset the password of");
         assertEquals(401, logIn(exchange.url(), "mallory", PASSWORD).status());
         act(user, "Block");
         assertThat(user).containsText("blocked");

@@ -150,6 +150,47 @@ final class PerpetualsSystemTest {
 
     @Test
     @Tag("gate")
+    void shouldEndTheExitsOfALimitOrderWhenThatIsCancelled() {
+        final Page page = ticketForALong("CROSS");
+        page.getByLabel("Type").selectOption("LIMIT");
+        final long price = Math.round(market("BTC").path("mark_price").asDouble() * 0.98);
+        page.locator("[name=price]").fill(Long.toString(price));
+        page.locator("#exits summary").click();
+        page.locator("[name=loss]").fill(Long.toString(price - 500));
+        page.locator("[name=profit]").fill(Long.toString(price + 100));
+        page.locator("#send").click();
+        assertThat(page.locator("#problem")).containsText("The mark price has passed this price already.");
+        page.locator("[name=profit]").fill(Long.toString(price + 4_000));
+        page.locator("#send").click();
+
+        page.getByText("Open orders (3)").click();
+        page.locator(".account tr:has([data-title=Side]:has-text('Buy')) button:text-is('Cancel')").click();
+
+        assertThat(page.locator(".account")).containsText("Open orders (0)");
+        assertEquals(List.of(), chromium.closePages());
+    }
+
+    /** A higher maintenance rate liquidates the position, so this test comes after the others that trade. */
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void shouldExplainALiquidationAlsoAfterAReload() throws IOException {
+        final Page page = ticketForALong("ISOLATED");
+        page.locator("#send").click();
+        assertThat(TraderPage.orders(page)).containsText("Isolated 20×");
+
+        exchange.client(exchange.credentials().path(DemoSetup.OPERATOR))
+            .post("/api/v1/admin/perpetuals/BTC_USDC-PERP/terms", Map.of("brackets", "0:5:100000")).ok();
+
+        assertThat(page.locator(".account")).containsText("You have no open position.");
+        page.reload();
+        assertThat(page.locator(".account .warning")).containsText(Pattern.compile(
+            "fell below the maintenance margin\\. The mark price was [\\d,.]+ The last step closed 0\\.\\d+ at"));
+        look(page, "liquidated");
+        assertEquals(List.of(), chromium.closePages());
+    }
+
+    @Test
+    @Tag("gate")
     void shouldShowTheMoneyOfTheStatementsInEveryTotal() throws IOException {
         final Page page = ticketForALong("ISOLATED");
         page.locator("#send").click();
@@ -203,9 +244,14 @@ final class PerpetualsSystemTest {
         OperatorPage.open(page, "Perpetuals");
         OperatorPage.review(OperatorPage.panel(page, "Perpetuals"), "New perpetual", "base", "ETH", "quote", "USDC", "price",
             "3000");
-        OperatorPage.fill(page, "source_weights", "1,1,1,1,1", "min_sources", "2");
+        OperatorPage.fill(page, "maintenance0", "");
+        assertThat(page.locator("dialog .problem")).containsText("Each bracket needs");
+        assertThat(page.locator("dialog .problem")).isInViewport();
+        look(page, "brackets");
+        OperatorPage.fill(page, "maintenance0", "2.75", "source_weights", "1,1,1,1,1", "min_sources", "2");
+        assertThat(page.locator("dialog")).containsText("From 0: up to 20×, maintenance 2.75 %");
         OperatorPage.confirm(page);
-        assertThat(OperatorPage.panel(page, "Brackets")).containsText("ETH_USDC-PERP");
+        assertThat(OperatorPage.panel(page, "Brackets")).containsText(Pattern.compile("ETH_USDC-PERP[^%]*2\\.75 %"));
         final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
             final byte[] price = call.getRequestURI().getQuery().getBytes(StandardCharsets.UTF_8);
             call.sendResponseHeaders(200, price.length);
@@ -230,12 +276,16 @@ final class PerpetualsSystemTest {
         }
         assertThat(OperatorPage.panel(page, "Perpetuals")).containsText("stale");
         assertEquals("3001", market("ETH").path("index_price").asText());
+        page.locator("a:text-is('History')").last().click();
+        assertThat(page.locator("[data-title='Source 3']").last()).hasText("30,000 to 30,000");
+        assertThat(page.locator(".charts path[d^=M]")).hasCount(3);
+        look(page, "sources");
         assertEquals(List.of(), chromium.closePages());
     }
 
     /** The clients of Binance come first, because they expect an account without a past. */
     @Test
-    @Order(Integer.MAX_VALUE - 1)
+    @Order(Integer.MAX_VALUE - 2)
     void shouldCloseAPositionAndRunAStressTestInTheBackOffice() throws IOException {
         final JsonNode alice = exchange.credentials().path("alice");
         exchange.client(alice).post("/api/v1/order?market=BTC_USDC-PERP&side=BUY&type=MARKET&quantity=0.001", Map.of()).ok();
@@ -244,6 +294,9 @@ final class PerpetualsSystemTest {
         OperatorPage.review(OperatorPage.panel(page, "Stress test"), "Stress test", "move_percent", "-50");
         assertThat(OperatorPage.panel(page, "Stress test")).containsText(Pattern.compile("BTC_USDC-PERP[^A-Z]*4\\d,\\d{3}"));
 
+        assertThat(OperatorPage.panel(page, "BTC_USDC-PERP: liquidated positions chart").locator("rect")).hasCount(9);
+        page.locator(".charts").first().scrollIntoViewIfNeeded();
+        look(page, "stress");
         OperatorPage.open(page, "Users");
         page.locator("a[href*='" + alice.path("user_id").asText() + "']").click();
         page.locator("a:text-is('Positions')").click();

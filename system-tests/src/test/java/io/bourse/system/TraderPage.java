@@ -30,7 +30,7 @@ final class TraderPage {
         page.navigate(url);
         page.locator("#send").click();
         assertThat(page.locator("#account")).containsText("Demo");
-        assertThat(page.locator("#ticket > .sums")).containsText(Pattern.compile("1[,.]000[,.]000 USD"));
+        assertThat(page.locator(".send .sums")).containsText(Pattern.compile("1[,.]000[,.]000 USD"));
         return page;
     }
 

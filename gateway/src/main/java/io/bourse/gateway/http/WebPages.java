@@ -36,7 +36,7 @@ public final class WebPages {
     /** What the operator's page needs in addition. */
     static final List<String> OPERATOR_FILES = List.of(
         "operator/actions.js", "operator/app.js", "operator/approvals.js", "operator/confirmation.js", "operator/customers.js",
-        "operator/empty-states.js",
+        "operator/empty-states.js", "operator/brackets.js", "operator/charts.js", "operator/requests.js", "operator/stress.js",
         "operator/listing.js", "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js",
         "operator/say.js", "operator/style.css", "operator/translations.js", "operator/views.js", "operator/audit.js",
         "operator/bank.js", "operator/bookings.js", "operator/today.js", "operator/perpetuals.js");

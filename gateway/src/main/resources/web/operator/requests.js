@@ -1,0 +1,69 @@
+// Puts a proposed request into words. Every field is shown, because the second operator agrees to all of them.
+
+import { moment } from '../locale.js';
+import { bracketsInWords } from './brackets.js';
+import { inWords, say, translated } from './say.js';
+
+/** @type {Map<string, (subject: string) => string>} */
+const SENTENCES = new Map([
+  ['POST controls', () => say`Change the strict controls`],
+  ['POST users/*/deposit', (it) => say`Credit a deposit to ${it}`],
+  ['POST users/*/fees', (it) => say`Pay collected fees to ${it}`],
+  ['POST users/*/corrections', (it) => say`Correct the balance of ${it}`],
+  ['POST users/*/block', (it) => say`Change the block of ${it}`],
+  ['POST users/*/password', (it) => say`Reset the password of ${it}`],
+  ['POST users/*/settings', (it) => say`Change the settings of ${it}`],
+  ['POST users/*/level', (it) => say`Change the verification level of ${it}`],
+  ['POST levels/*', (it) => say`Change the verification level ${it}`],
+  ['POST levels/*/limit', (it) => say`Change a limit of the verification level ${it}`],
+  ['POST approvals/*', (it) => say`Approve the withdrawal ${it}`],
+  ['POST withdrawals/*', (it) => say`End the withdrawal ${it}`],
+  ['DELETE withdrawal-pause', () => say`Resume withdrawals`],
+  ['POST assets/*/withdrawal-limit', (it) => say`Change the withdrawal limits of ${it}`],
+  ['POST assets/*/bank', (it) => say`Change the bank account of ${it}`],
+  ['POST assets/*/bank-batches', (it) => say`Export the withdrawals of ${it}`],
+  ['POST markets/*/state', (it) => say`Change the state of ${it}`],
+  ['POST markets/*/rules', (it) => say`Change the rules of ${it}`],
+  ['POST markets', () => say`New market`],
+  ['POST markets/*/fees', (it) => say`Change the fees of ${it}`],
+  ['POST perpetuals', () => say`List a perpetual`],
+  ['POST perpetuals/*/terms', (it) => say`Change the terms of ${it}`],
+  ['POST perpetuals/*/fund', (it) => say`Move money into or out of the insurance fund of ${it}`],
+  ['POST perpetuals/*/reduce-only', (it) => say`Change whether ${it} is reduce-only`],
+  ['POST perpetuals/*/delisting', (it) => say`Delist ${it}`],
+  ['DELETE perpetuals/*/delisting', (it) => say`Withdraw the delisting of ${it}`],
+  ['POST perpetuals/*/share-deficit', (it) => say`Share the deficit of ${it} among customers`],
+  ['POST perpetuals/*/position-limit', (it) => say`Change a position limit in ${it}`],
+  ['POST perpetuals/*/close-position', (it) => say`Close a position in ${it}`],
+]);
+const USER_FIELDS = ['customer_id', 'other_user_id'];
+
+/** @param {string} request such as `POST /api/v1/admin/users/ID/deposit?asset=EUR` */
+export function parseRequest(request) {
+  const [method, path] = request.split(' ');
+  const [place, query] = path.replace('/api/v1/admin/', '').split('?');
+  const [collection, subject, ...rest] = place.split('/');
+  const fields = [...new URLSearchParams(query)];
+  const userIds = [...collection === 'users' ? [subject] : [], ...fields.filter(([name]) => USER_FIELDS.includes(name)).map(([, id]) => id)];
+  return { method, path, place, subject, fields, userIds, route: `${method} ${[collection, ...subject ? ['*'] : [], ...rest].join('/')}` };
+}
+
+/** @param {string} name @param {string} value */
+function valueInWords(name, value) {
+  if (name === 'brackets') {
+    return bracketsInWords(value);
+  }
+  if (name === 'effective_time' && Number(value) && new Date(Number(value)).getTime()) {
+    return moment(Number(value));
+  }
+  return ['state', 'direction', 'outcome'].includes(name) ? inWords(value) : value;
+}
+
+/** @type {(request: string, userNames: Map<string, string>) => {sentence: string, lines: [string, unknown][]}} */
+export function requestInWords(request, userNames) {
+  const { method, place, route, subject, fields } = parseRequest(request);
+  const label = (/** @type {string} */ name) => translated(name[0].toUpperCase() + name.slice(1).replaceAll('_', ' '));
+  return { sentence: SENTENCES.get(route)?.(userNames.get(subject) ?? subject) ?? `${method} ${place}`,
+    lines: fields.map(([name, value]) =>
+      (USER_FIELDS.includes(name) ? [say`User`, userNames.get(value) ?? value] : [label(name), valueInWords(name, value)])) };
+}
