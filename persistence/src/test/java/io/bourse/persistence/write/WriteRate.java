@@ -16,14 +16,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
-/** Measures how fast events become committed rows. The baseline is a plain COPY of the same rows in the same run. */
+/** Measures how fast events become committed rows. The baseline is a plain COPY of the same rows without packing. */
 final class WriteRate {
-    private static final List<String> TABLES =
-        List.of("order_rows", "order_blocks", "order_keys", "trades", "ledger_singles", "ledger_blocks", "balances", "klines_1s",
-        "klines_1m", "klines_minutes", "klines_hours", "klines_days");
+    /** What users read, and the table that has the columns and indexes for its rows. */
+    private static final Map<String, String> TABLES =
+        Map.of("orders", "order_rows", "ledger_entries", "ledger_singles", "trades", "trades", "balances", "balances");
     private static final int BATCH_EVENTS = 32_768;
     private static final long COMMIT_INTERVAL_NS = 20_000_000;
     private static final int ACCOUNTS = 1_000;
@@ -64,10 +64,10 @@ final class WriteRate {
         try (Connection connection = database.open("rate")) {
             long rows = 0;
             double copySeconds = 0;
-            for (final String table : TABLES) {
+            for (final String table : TABLES.keySet()) {
                 final byte[] content = copyOut(connection, table);
                 try (Statement statement = connection.createStatement()) {
-                    statement.execute("create table copy_of_" + table + " (like " + table + " including all)");
+                    statement.execute("create table copy_of_" + table + " (like " + TABLES.get(table) + " including all)");
                 }
                 final long copyBeganNs = System.nanoTime();
                 rows += copyIn(connection, "copy_of_" + table, content);

@@ -10,7 +10,7 @@ class WriteRateBenchmark {
     private static final int EVENTS = 250_000;
     /** The first one warms the JVM up. */
     private static final int ROUNDS = 4;
-    private static final double SHARE_OF_COPY_MIN = 0.4;
+    private static final double SHARE_OF_COPY_MIN = 0.5;
 
     @Test
     void shouldWriteAnOrderFlowAtAGoodShareOfTheRateOfCopy() throws Exception {
