@@ -24,7 +24,8 @@ const action = { label: say`Stress test`, scope: 'READ', isHarmless: true, field
     const rows = await stress(wanted);
     const steps = [];
     for (const move of SHARES_OF_MOVE.map((share) => share * Math.abs(wanted)).filter((each) => each > -100)) {
-      steps.push(...(await stress(move.toFixed(4))).map((/** @type {Row} */ row) => ({ ...row, move })));
+      const markets = move === Number(wanted) ? rows : await stress(move.toFixed(4));
+      steps.push(...markets.map((/** @type {Row} */ row) => ({ ...row, move })));
     }
     result = { rows, steps };
     return result;
