@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
 import java.net.http.HttpRequest;
@@ -763,10 +764,12 @@ class CompatibleApiTest {
         }
     }
 
-    @Test
-    void shouldShowThatAStopWaits() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"&stopPrice=900", ""})
+    void shouldShowThatAStopWaits(final String activation) throws Exception {
+        exchange.trade("CCC", "QQQ", "8");
         final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order",
-            "symbol=CCCQQQ&side=BUY&type=STOP_LOSS&quantity=1&stopPrice=900&trailingDelta=100").text("orderId");
+            "symbol=CCCQQQ&side=BUY&type=STOP_LOSS&quantity=1&trailingDelta=100" + activation).text("orderId");
         for (int i = 0; i < 2; i++) {
             final Answer order = signed("GET", "/api/v3/order", name);
             assertEquals("false -1 100",

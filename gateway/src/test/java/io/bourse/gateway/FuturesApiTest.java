@@ -3,6 +3,7 @@ package io.bourse.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.FuturesStream;
+import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.users.Users;
@@ -185,6 +186,35 @@ final class FuturesApiTest {
             call("POST v1/order", "side=BUY&type=MARKET&quantity=1");
             assertEvent(stream.await("ALGO_UPDATE").findPath("o"), "X=TRIGGERED ap aq act=MARKET ia=true");
             assertEvent(stream.await("ORDER_TRADE_UPDATE").findPath("o"), "AP cr=0.5");
+        }
+    }
+
+    @Test
+    void shouldKeepTheTimeOfATriggerInLaterReports() throws Exception {
+        try (FuturesStream stream = new FuturesStream(exchange.port(), user)) {
+            final JsonNode stop = call("POST v1/algoOrder", "side=SELL&type=STOP&quantity=1&price=995&triggerPrice=990");
+            assertEvent(stream.await("ALGO_UPDATE").findPath("o"), "X=NEW tt=0");
+            final long triggeredMs = call("POST v1/order", "side=SELL&type=MARKET&quantity=1").get("updateTime").asLong();
+            assertEvent(stream.await("ALGO_UPDATE").findPath("o"), "X=TRIGGERED tt=" + triggeredMs);
+            TestExchange.await(() -> System.currentTimeMillis() > triggeredMs + 1);
+
+            call("DELETE v1/order", "orderId=" + stop.get("algoId"));
+
+            assertEvent(stream.await("ALGO_UPDATE").findPath("o"), "tt=" + triggeredMs);
+        }
+    }
+
+    @Test
+    void shouldReportTheClientOrderIdThatAFixReplaceHasGiven() throws Exception {
+        call("POST v1/order", BID + "&newClientOrderId=first");
+        try (FuturesStream stream = new FuturesStream(exchange.port(), user);
+            RawFixClient fix = new RawFixClient(exchange.gateway(2, "--fix-port", "0").fixPort(), user, 1)) {
+            fix.logOn("141=Y");
+            fix.send("G", "11=second 41=first 55=" + base + "_Q-PERP 54=1 38=1 40=2 44=905");
+
+            assertEvent(stream.await("ORDER_TRADE_UPDATE").findPath("o"), "x=AMENDMENT c=second p=905");
+        } finally {
+            exchange.closeOtherGateways();
         }
     }
 

@@ -77,10 +77,10 @@ final class FuturesReports {
                 "m", fill.isMaker(), "t", fill.tradeId()));
             fills.put(state.orderId(), entry -> {
                 order.put("n", Spelling.amount(it.quote(), entry.fee()));
-                publishOrder(it, report, state, order, entry.amount());
+                publishOrder(it, report, order, entry.amount());
             });
         } else {
-            publishOrder(it, report, state, order, 0);
+            publishOrder(it, report, order, 0);
         }
     }
 
@@ -139,9 +139,8 @@ final class FuturesReports {
         }
     }
 
-    private void publishOrder(
-        final Instrument it, final OrderReport report, final OrderState state, final Map<String, Object> order,
-        final long profit) {
+    private void publishOrder(final Instrument it, final OrderReport report, final Map<String, Object> order, final long profit) {
+        final OrderState state = report.order();
         final boolean isStop = FuturesOrderType.of(state).isConditional();
         if (!isStop || state.isTriggered()) {
             order.put("rp", it.quoteText(profit));
@@ -150,7 +149,7 @@ final class FuturesReports {
         if (isStop) {
             final Map<String, Object> algo = shortened(FuturesOrderTexts.algo(it, state), ALGO);
             algo.put("rm", report.change() instanceof final OrderChange.Closed closed ? failure(closed.reason()) : "");
-            algo.put("ia", isActivated(report.order()));
+            algo.put("ia", isActivated(state));
             publish("ALGO_UPDATE", state.updatedNs(), "o", algo);
         }
     }
