@@ -43,15 +43,12 @@ function currency() {
 }
 
 /**
- * The price of an asset by the last trades of the fewest markets; 0 if there is none. It is only for an estimate.
- * @type {(asset: string, unit: string, markets: Row[]) => number}
+ * The prices of assets by the last trades of the fewest markets. They are only for an estimate.
+ * @type {(unit: string, markets: Row[]) => Map<string, number>}
  */
-function priceOf(asset, unit, markets) {
+function pricesIn(unit, markets) {
   const prices = new Map([[unit, 1]]);
   for (const [known, price] of prices) {
-    if (prices.has(asset)) {
-      break;
-    }
     for (const { symbol, base, quote } of markets.filter((each) => each.base === known || each.quote === known)) {
       const last = Number(state.tickers.get(symbol)?.lastPrice);
       const other = base === known ? quote : base;
@@ -60,7 +57,7 @@ function priceOf(asset, unit, markets) {
       }
     }
   }
-  return prices.get(asset) ?? 0;
+  return prices;
 }
 
 /** Leads to a market of the asset, preferably the one against the currency. @param {string} asset @param {string} unit */
@@ -84,12 +81,12 @@ function tools() {
 function balances(transfers) {
   const unit = currency();
   const account = futuresAccount();
-  const spotFirst = [...new Set([...spotMarkets(), ...state.markets])];
+  const prices = pricesIn(unit, [...new Set([...spotMarkets(), ...state.markets])]);
   /** @type {Row[]} */
   const held = holdings(state.own.balances, account).map((row) => {
     const leaving = sumOf(transfers.filter((each) => each.asset === row.asset && each.transfer_status === 'PENDING')
       .map((each) => each.quantity));
-    const price = priceOf(row.asset, unit, spotFirst);
+    const price = prices.get(row.asset) ?? 0;
     return { ...row, leaving, price, worth: Number(row.total ?? 0) * price };
   }).filter((/** @type {Row} */ row) => [row.available, row.locked, row.futures].some(Number))
     .sort((/** @type {Row} */ a, /** @type {Row} */ b) => b.worth - a.worth);
