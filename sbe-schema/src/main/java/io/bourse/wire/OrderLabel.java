@@ -26,7 +26,7 @@ public enum OrderLabel {
         this.binanceLetter = binanceLetter;
     }
 
-    /** Its name in the requests and responses of {@code /api/v3}. */
+    /** Its name in the requests and responses of {@code /api/v3}, and in the binary protocol. */
     public String binanceName() {
         return binanceName;
     }

@@ -25,8 +25,8 @@ import io.bourse.trading.RequestRefusedEncoder;
 import io.bourse.trading.SessionCode;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import io.bourse.wire.LabelFields;
 import io.bourse.wire.OrderFlag;
-import io.bourse.wire.OrderLabel;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 
@@ -187,9 +187,8 @@ final class AnswerPublisher implements Subscriptions.Output {
             .isPending((short) (order.isPending() ? 1 : 0))
             .displayQuantity(order.terms().displayLots())
             .quoteSetId(order.quoteSetId())
-            .flags((short) OrderFlag.bits(order.terms().flags()))
-            .strategyId(order.terms().labels().getOrDefault(OrderLabel.STRATEGY_ID, 0L))
-            .strategyType(order.terms().labels().getOrDefault(OrderLabel.STRATEGY_TYPE, 0L));
+            .flags((short) OrderFlag.bits(order.terms().flags()));
+        LabelFields.OPEN_ORDER.write(openOrder.buffer(), openOrder.offset(), order.terms().labels());
         write(frame.length());
     }
 

@@ -38,9 +38,11 @@ import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.LabelFields;
 import io.bourse.wire.LabelTail;
 import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -51,6 +53,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class CommandPublisher {
     private static final int BEGIN = ClusterRequests.NUMBERED_OFFSET;
     private static final int LENGTH_MAX = 640;
+    private static final OrderLabel[] LABELS = OrderLabel.values();
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BEGIN + LENGTH_MAX]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -96,7 +99,7 @@ final class CommandPublisher {
             .minimumLots(isVersion0 ? 0 : request.minimumQuantity())
             .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()));
-        label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
+        labels(0, 1, LabelFields.NEW_ORDER, request.buffer(), request.offset(), request.actingVersion());
         return sendOrder(session, request.request(), flags(request.actingVersion(), request.flags()), request.deadlineNs());
     }
 
@@ -137,7 +140,7 @@ final class CommandPublisher {
             .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()))
             .mode(isVersion0 ? 0 : request.mode());
-        label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
+        labels(0, 1, LabelFields.REPLACE_ORDER, request.buffer(), request.offset(), request.actingVersion());
         return sendOrder(session, request.request(), flags(request.actingVersion(), request.flags()), request.deadlineNs());
     }
 
@@ -157,8 +160,9 @@ final class CommandPublisher {
             .listType(fitsType ? type : OrderListType.NULL_VAL)
             .cancelOnDisconnect(request.cancelOnDisconnect());
         for (int i = 0; fitsType && from.hasNext(); i++) {
+            final int offset = request.limit();
             listedOrder(from.next(), i == 0 ? newList.first() : i == 1 ? newList.second() : newList.third());
-            label(i, from.count(), request.actingVersion(), from.strategyId(), from.strategyType());
+            labels(i, from.count(), LabelFields.LISTED_ORDER, request.buffer(), offset, request.actingVersion());
         }
         return send(request.deadlineNs());
     }
@@ -223,12 +227,15 @@ final class CommandPublisher {
     }
 
     /** Sets the labels of one of the orders of the command. The first that has any lengthens the block. */
-    private void label(final int index, final int count, final int version, final long strategyId, final long strategyType) {
-        if (version >= NewOrderDecoder.strategyIdSinceVersion() && (strategyId | strategyType) != 0) {
-            labelsOffset = labelsOffset == 0 ? LabelTail.append(buffer, BEGIN, count) : labelsOffset;
-            final int offset = labelsOffset + index * LabelTail.LENGTH;
-            LabelTail.put(buffer, offset, OrderLabel.STRATEGY_ID.ordinal(), strategyId);
-            LabelTail.put(buffer, offset, OrderLabel.STRATEGY_TYPE.ordinal(), strategyType);
+    private void labels(
+        final int index, final int count, final LabelFields fields, final DirectBuffer request, final int offset,
+        final int version) {
+        for (final OrderLabel label : LABELS) {
+            final long value = fields.get(request, offset, version, label);
+            if (value != 0) {
+                labelsOffset = labelsOffset == 0 ? LabelTail.append(buffer, BEGIN, count) : labelsOffset;
+                LabelTail.put(buffer, labelsOffset + index * LabelTail.LENGTH, label.ordinal(), value);
+            }
         }
     }
 

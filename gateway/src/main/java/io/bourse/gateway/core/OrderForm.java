@@ -57,20 +57,19 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         if (!it.flags.isEmpty() && !instrument.isPerpetual()) {
             throw RequestErrors.of(ResultCode.INVALID_ORDER_FLAGS);
         }
-        final boolean isByAmount = it.quoteQuantity != null;
+        final boolean isByAmount = it.has(QUOTE_QUANTITY);
         final NewOrder.Entry entry = entry(it, instrument);
         final boolean isPegged = entry.pricing() == Pricing.PRIMARY_PEG || entry.pricing() == Pricing.MARKET_PEG;
-        final boolean hasPrice = OrderRules.hasLimit(type.value()) && (!isPegged || it.price != null);
-        final long priceTicks = hasPrice ? price(it.price, instrument) : 0;
+        final boolean hasPrice = OrderRules.hasLimit(type.value()) && (!isPegged || it.has(PRICE));
+        final long priceTicks = hasPrice ? price(it.get(PRICE), instrument) : 0;
         final long quantityLots = isByAmount ? 0 : quantity(it, instrument);
-        final int trailingDelta = trailingDelta(it.trailingDeltaBasisPoints);
+        final int trailingDelta = trailingDelta(it);
         final long stopPriceTicks = OrderRules.isStop(type.value()) ? stopPrice(it, instrument) : 0;
-        final long quoteAmount = !isByAmount ? 0 :
-            units(TradingCode.INVALID_QUANTITY, QUOTE_QUANTITY, it.quoteQuantity, instrument.quote()::parseAmount);
+        final long quoteAmount = optional(it, QUOTE_QUANTITY, instrument);
         final long displayLots =
             displayLots(it, instrument, OrderRules.allowsDisplayQuantity(type.value(), timeInForce.value()), quantityLots);
         return new OrderForm(instrument, it.side, new NewOrder(type, timeInForce, priceTicks, quantityLots, quoteAmount,
-            stopPriceTicks, trailingDelta, displayLots, expireTimeNs(it.expireTimeMs, timeInForce),
+            stopPriceTicks, trailingDelta, displayLots, expireTimeNs(it, timeInForce),
             selfTradePrevention(it.selfTradePrevention, isByAmount), 0, false, Objects.requireNonNullElse(it.clientOrderId, ""),
             entry, it.labels, it.flags));
     }
@@ -124,7 +123,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     /** A price in ticks, up to the maximum of the market. */
     public static long price(final BigDecimal price, final Instrument instrument) {
-        final long ticks = units(TradingCode.INVALID_PRICE, PRICE, price, instrument::parsePrice);
+        final long ticks = units(PRICE, price, instrument);
         if (ticks > instrument.maxPriceTicks()) {
             throw TradingCode.PRICE_ABOVE_MAXIMUM.error("The %s is above %s.", PRICE,
                 instrument.priceText(instrument.maxPriceTicks()));
@@ -134,7 +133,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     /** A quantity in lots, within the bounds of the market. */
     public static long quantity(final BigDecimal quantity, final Instrument instrument) {
-        final long lots = units(TradingCode.INVALID_QUANTITY, QUANTITY, quantity, instrument::parseQuantity);
+        final long lots = units(QUANTITY, quantity, instrument);
         if (lots < instrument.minQuantityLots()) {
             throw TradingCode.QUANTITY_BELOW_MINIMUM.error("The %s is below %s.", QUANTITY,
                 instrument.quantityText(instrument.minQuantityLots()));
@@ -148,27 +147,27 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     private static long quantity(final RequestedOrder it, final Instrument instrument) {
         if (it.flags.contains(OrderFlag.CLOSE_POSITION)) {
-            requireAbsent(QUANTITY, it.quantity, "an order that closes the whole position", null);
+            requireAbsent(it, QUANTITY, "an order that closes the whole position", null);
             return 0;
         }
-        return it.flags.contains(OrderFlag.REDUCE_ONLY) ? units(TradingCode.INVALID_QUANTITY, QUANTITY, it.quantity,
-            instrument::parseQuantity) : quantity(it.quantity, instrument);
+        return it.flags.contains(OrderFlag.REDUCE_ONLY) ?
+            units(QUANTITY, it.get(QUANTITY), instrument) : quantity(it.get(QUANTITY), instrument);
     }
 
     private static void rejectOtherTerms(final RequestedOrder it, final OrderType type) {
         final String ofType = "an order of type %s";
         if (!OrderRules.hasLimit(type.value())) {
-            requireAbsent(PRICE, it.price, ofType, type);
+            requireAbsent(it, PRICE, ofType, type);
         }
         if (type != OrderType.MARKET) {
-            requireAbsent(QUOTE_QUANTITY, it.quoteQuantity, ofType, type);
+            requireAbsent(it, QUOTE_QUANTITY, ofType, type);
         }
-        if (it.quoteQuantity != null) {
-            requireAbsent(QUANTITY, it.quantity, "a market order by %s", QUOTE_QUANTITY);
+        if (it.has(QUOTE_QUANTITY)) {
+            requireAbsent(it, QUANTITY, "a market order by %s", QUOTE_QUANTITY);
         }
         if (!OrderRules.isStop(type.value())) {
-            requireAbsent(STOP_PRICE, it.stopPrice, ofType, type);
-            requireAbsent(TRAILING_DELTA, it.trailingDeltaBasisPoints, ofType, type);
+            requireAbsent(it, STOP_PRICE, ofType, type);
+            requireAbsent(it, TRAILING_DELTA, ofType, type);
         }
     }
 
@@ -187,13 +186,13 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     /** The trigger price, or the optional activation price of a trailing stop. */
     private static long stopPrice(final RequestedOrder it, final Instrument instrument) {
-        if (it.stopPrice == null) {
-            if (it.trailingDeltaBasisPoints == null) {
+        if (!it.has(STOP_PRICE)) {
+            if (!it.has(TRAILING_DELTA)) {
                 throw RequestCode.MISSING_FIELD.error("A stop needs %s or %s.", STOP_PRICE, TRAILING_DELTA);
             }
             return 0;
         }
-        final long ticks = units(TradingCode.INVALID_STOP_PRICE, STOP_PRICE, it.stopPrice, instrument::parsePrice);
+        final long ticks = units(STOP_PRICE, it.get(STOP_PRICE), instrument);
         if (ticks > instrument.maxPriceTicks()) {
             throw TradingCode.INVALID_STOP_PRICE.error("The %s is above %s.", STOP_PRICE,
                 instrument.priceText(instrument.maxPriceTicks()));
@@ -203,50 +202,50 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     /** The engine decides which order types may have these terms. */
     private static NewOrder.Entry entry(final RequestedOrder it, final Instrument instrument) {
-        final long offset = Objects.requireNonNullElse(it.pegOffsetLevels, 0L);
+        final long offset = optional(it, PEG_OFFSET, instrument);
         if (offset > OrderRules.PEG_OFFSET_MAX) {
             throw TradingCode.INVALID_PRICING.error("The %s must be 0 to %s price levels.", PEG_OFFSET,
                 OrderRules.PEG_OFFSET_MAX);
         }
-        final long minimumLots = it.minimumQuantity == null ? 0 :
-            units(TradingCode.INVALID_MINIMUM_QUANTITY, MINIMUM_QUANTITY, it.minimumQuantity, instrument::parseQuantity);
+        final long minimumLots = optional(it, MINIMUM_QUANTITY, instrument);
         return new NewOrder.Entry(Objects.requireNonNullElse(it.pricing, Pricing.FIXED), (int) offset, minimumLots);
     }
 
-    private static int trailingDelta(final Long basisPoints) {
-        if (basisPoints == null) {
+    private static int trailingDelta(final RequestedOrder it) {
+        if (!it.has(TRAILING_DELTA)) {
             return 0;
         }
+        final long basisPoints = it.get(TRAILING_DELTA).longValueExact();
         if (basisPoints < 1 || basisPoints > OrderRules.TRAILING_DELTA_MAX) {
             throw TradingCode.INVALID_TRAILING_DELTA.error("The %s must be 1 to %s basis points.", TRAILING_DELTA,
                 OrderRules.TRAILING_DELTA_MAX);
         }
-        return basisPoints.intValue();
+        return (int) basisPoints;
     }
 
     private static long displayLots(
         final RequestedOrder it, final Instrument instrument, final boolean canRest, final long quantityLots) {
-        if (it.displayQuantity == null) {
+        if (!it.has(DISPLAY_QUANTITY)) {
             return 0;
         }
         if (!canRest) {
             throw TradingCode.INVALID_DISPLAY_QUANTITY.error("Only an order that can rest may have a %s.", DISPLAY_QUANTITY,
                 null);
         }
-        final long lots =
-            units(TradingCode.INVALID_DISPLAY_QUANTITY, DISPLAY_QUANTITY, it.displayQuantity, instrument::parseQuantity);
+        final long lots = units(DISPLAY_QUANTITY, it.get(DISPLAY_QUANTITY), instrument);
         if (lots > quantityLots) {
             throw TradingCode.INVALID_DISPLAY_QUANTITY.error("The %s is above the %s.", DISPLAY_QUANTITY, QUANTITY);
         }
         return lots;
     }
 
-    private static long expireTimeNs(final Long timeMs, final TimeInForce timeInForce) {
+    private static long expireTimeNs(final RequestedOrder it, final TimeInForce timeInForce) {
         if (timeInForce != TimeInForce.GTD) {
-            requireAbsent(EXPIRE_TIME, timeMs, "an order that is not %s", TimeInForce.GTD);
+            requireAbsent(it, EXPIRE_TIME, "an order that is not %s", TimeInForce.GTD);
             return 0;
         }
-        requirePresent(EXPIRE_TIME, timeMs);
+        requirePresent(EXPIRE_TIME, it.get(EXPIRE_TIME));
+        final long timeMs = it.get(EXPIRE_TIME).longValueExact();
         if (timeMs < 1 || timeMs > EXPIRE_TIME_MS_MAX) {
             throw TradingCode.INVALID_EXPIRY.error("The %s must be a future time in milliseconds since 1970.", EXPIRE_TIME, null);
         }
@@ -265,10 +264,23 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         return mode == SelfTradePrevention.NONE ? SelfTradePrevention.ALLOW : mode;
     }
 
-    private static long units(
-        final TradingCode code, final OrderField field, final BigDecimal value, final ToLongFunction<String> parser) {
+    private static long optional(final RequestedOrder it, final OrderField field, final Instrument instrument) {
+        return it.has(field) ? units(field, it.get(field), instrument) : 0;
+    }
+
+    private static long units(final OrderField field, final BigDecimal value, final Instrument instrument) {
         requirePresent(field, value);
-        return Field.units(value.toPlainString(), parser, problem -> code.error("The %s %s.", field, problem));
+        return switch (field.unit()) {
+            case TICKS -> positive(field, value, instrument::parsePrice);
+            case LOTS -> positive(field, value, instrument::parseQuantity);
+            case QUOTE_AMOUNT -> positive(field, value, instrument.quote()::parseAmount);
+            case INTEGER -> value.longValueExact();
+            case WORD -> throw new IllegalArgumentException(field + " is not a number");
+        };
+    }
+
+    private static long positive(final OrderField field, final BigDecimal value, final ToLongFunction<String> parser) {
+        return Field.units(value.toPlainString(), parser, problem -> field.rejection().error("The %s %s.", field, problem));
     }
 
     private static void requirePresent(final OrderField field, final Object value) {
@@ -277,8 +289,8 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         }
     }
 
-    private static void requireAbsent(final OrderField field, final Object value, final String kind, final Object cause) {
-        if (value != null) {
+    private static void requireAbsent(final RequestedOrder it, final OrderField field, final String kind, final Object cause) {
+        if (it.has(field)) {
             throw RequestCode.UNEXPECTED_FIELD.error("The field %s does not apply to " + kind + ".", field, cause);
         }
     }

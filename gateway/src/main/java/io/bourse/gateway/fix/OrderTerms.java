@@ -23,7 +23,6 @@ import quickfix.field.ExpireTime;
 import quickfix.field.MaxFloor;
 import quickfix.field.MinQty;
 import quickfix.field.OrdType;
-import quickfix.field.OrderQty;
 import quickfix.field.PegOffsetType;
 import quickfix.field.PegOffsetValue;
 import quickfix.field.Price;
@@ -160,10 +159,9 @@ final class OrderTerms {
             if (message.getInt(PegOffsetType.FIELD) != PegOffsetType.BASIS_POINTS) {
                 throw TradingCode.INVALID_TRAILING_DELTA.error("PegOffsetType (836) of a trailing order must be 1.");
             }
-            order.trailingDeltaBasisPoints =
-                Long.valueOf(checked(OrderField.TRAILING_DELTA, message.getString(PegOffsetValue.FIELD)));
+            set(order, OrderField.TRAILING_DELTA, message.getString(PegOffsetValue.FIELD));
         } else if (message.isSetField(PegOffsetValue.FIELD)) {
-            order.pegOffsetLevels = Long.valueOf(checked(OrderField.PEG_OFFSET, message.getString(PegOffsetValue.FIELD)));
+            set(order, OrderField.PEG_OFFSET, message.getString(PegOffsetValue.FIELD));
         }
         if (has(message, STAY_ON_BID_SIDE) || has(message, STAY_ON_OFFER_SIDE)) {
             if (type != OrdType.LIMIT ||
@@ -187,13 +185,12 @@ final class OrderTerms {
                 default -> throw TradingCode.INVALID_TIME_IN_FORCE.error("TimeInForce (59) must be 0, 1, 3, 4 or 6.");
             };
         }
-        order.expireTimeMs = expireTimeMs(message) == 0 ? null : expireTimeMs(message);
-        order.price = decimal(message, Price.FIELD, OrderField.PRICE);
-        order.quantity = decimal(message, OrderQty.FIELD, OrderField.QUANTITY);
-        order.quoteQuantity = decimal(message, CashOrderQty.FIELD, OrderField.QUOTE_QUANTITY);
-        order.stopPrice = decimal(message, StopPx.FIELD, OrderField.STOP_PRICE);
-        order.displayQuantity = decimal(message, MaxFloor.FIELD, OrderField.DISPLAY_QUANTITY);
-        order.minimumQuantity = decimal(message, MinQty.FIELD, OrderField.MINIMUM_QUANTITY);
+        order.set(OrderField.EXPIRE_TIME, expireTimeMs(message) == 0 ? null : BigDecimal.valueOf(expireTimeMs(message)));
+        for (final OrderField term : OrderField.WITH_FIX_TAG) {
+            if (message.isSetField(term.fixTag())) {
+                set(order, term, RequestFields.decimal(message, term.fixTag()));
+            }
+        }
         order.side = RequestFields.side(message);
         order.clientOrderId = message.getString(ClOrdID.FIELD);
         order.selfTradePrevention = message.getOptionalString(PREVENTION_MODE)
@@ -201,8 +198,8 @@ final class OrderTerms {
         return order;
     }
 
-    private static BigDecimal decimal(final FieldMap message, final int tag, final OrderField term) throws FieldNotFound {
-        return message.isSetField(tag) ? new BigDecimal(checked(term, RequestFields.decimal(message, tag))) : null;
+    private static void set(final RequestedOrder order, final OrderField term, final String text) {
+        order.set(term, new BigDecimal(checked(term, text)));
     }
 
     private static String checked(final OrderField term, final String text) {

@@ -22,6 +22,7 @@ import io.bourse.trading.OrderClosedDecoder;
 import io.bourse.trading.OrderTriggeredDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
+import io.bourse.wire.LabelFields;
 import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -64,10 +65,7 @@ public final class ReportParser {
     }
 
     private Report of(final OrderAcceptedDecoder it) {
-        final Map<OrderLabel, Long> labels = OrderLabel.read(label -> switch (label) {
-            case STRATEGY_ID -> it.strategyId();
-            case STRATEGY_TYPE -> it.strategyType();
-        });
+        final Map<OrderLabel, Long> labels = LabelFields.ORDER_ACCEPTED.read(it.buffer(), it.offset(), it.actingVersion());
         final NewOrder terms = new NewOrder(OrderType.get(it.orderTypeRaw()), TimeInForce.get(it.timeInForceRaw()), it.price(),
             it.quantity(), it.quoteAmount(), it.stopPrice(), it.trailingDeltaBasisPoints(), it.displayQuantity(),
             it.expireTimeNs(), SelfTradePrevention.get(it.selfTradePreventionRaw()), 0, it.cancelOnDisconnect() == 1,

@@ -9,6 +9,7 @@ import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 
 import java.math.BigDecimal;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,19 +23,11 @@ public final class RequestedOrder {
     public String clientOrderId;
     public OrderType type;
     public TimeInForce timeInForce;
-    public BigDecimal price;
-    public BigDecimal quantity;
-    public BigDecimal quoteQuantity;
-    public BigDecimal stopPrice;
-    public BigDecimal displayQuantity;
-    public BigDecimal minimumQuantity;
-    public Long trailingDeltaBasisPoints;
-    public Long expireTimeMs;
-    public Long pegOffsetLevels;
     public Pricing pricing;
     public SelfTradePrevention selfTradePrevention;
     public Map<OrderLabel, Long> labels = Map.of();
     public Set<OrderFlag> flags = Set.of();
+    private final Map<OrderField, BigDecimal> numbers = new EnumMap<>(OrderField.class);
 
     /**
      * Reads the terms of a protocol that sends them as text.
@@ -47,18 +40,25 @@ public final class RequestedOrder {
         order.clientOrderId = clientOrderId;
         order.type = parse(texts.apply(OrderField.TYPE), RequestedOrder::type);
         order.timeInForce = parse(texts.apply(OrderField.TIME_IN_FORCE), RequestedOrder::timeInForce);
-        order.price = parse(texts.apply(OrderField.PRICE), BigDecimal::new);
-        order.quantity = parse(texts.apply(OrderField.QUANTITY), BigDecimal::new);
-        order.quoteQuantity = parse(texts.apply(OrderField.QUOTE_QUANTITY), BigDecimal::new);
-        order.stopPrice = parse(texts.apply(OrderField.STOP_PRICE), BigDecimal::new);
-        order.displayQuantity = parse(texts.apply(OrderField.DISPLAY_QUANTITY), BigDecimal::new);
-        order.minimumQuantity = parse(texts.apply(OrderField.MINIMUM_QUANTITY), BigDecimal::new);
-        order.trailingDeltaBasisPoints = parse(texts.apply(OrderField.TRAILING_DELTA), Long::valueOf);
-        order.expireTimeMs = parse(texts.apply(OrderField.EXPIRE_TIME), Long::valueOf);
-        order.pegOffsetLevels = parse(texts.apply(OrderField.PEG_OFFSET), Long::valueOf);
+        OrderField.NUMBERS.forEach(term -> order.set(term, parse(texts.apply(term), BigDecimal::new)));
         order.pricing = parse(texts.apply(OrderField.PRICING), RequestedOrder::pricing);
         order.selfTradePrevention = parse(texts.apply(OrderField.STP_MODE), RequestedOrder::preventionMode);
         return order;
+    }
+
+    /** The value of a numeric term; null if the client has left it out. */
+    public BigDecimal get(final OrderField term) {
+        return numbers.get(term);
+    }
+
+    /** Whether the client has sent a numeric term. */
+    public boolean has(final OrderField term) {
+        return get(term) != null;
+    }
+
+    /** Sets a numeric term, or leaves it out if the value is null. */
+    public void set(final OrderField term, final BigDecimal value) {
+        numbers.put(term, value);
     }
 
     /** Reads BUY or SELL in any case. */
@@ -72,25 +72,22 @@ public final class RequestedOrder {
 
     /** Reads a mode of self-trade prevention in any case. */
     public static SelfTradePrevention preventionMode(final String text) {
-        return word(text, OrderField.STP_MODE, TradingCode.INVALID_SELF_TRADE_PREVENTION,
-            EnumSet.range(SelfTradePrevention.NONE, SelfTradePrevention.DECREMENT));
+        return word(text, OrderField.STP_MODE, EnumSet.range(SelfTradePrevention.NONE, SelfTradePrevention.DECREMENT));
     }
 
     private static OrderType type(final String text) {
-        return word(text, OrderField.TYPE, TradingCode.INVALID_ORDER_TYPE,
-            EnumSet.range(OrderType.LIMIT, OrderType.TAKE_PROFIT_LIMIT));
+        return word(text, OrderField.TYPE, EnumSet.range(OrderType.LIMIT, OrderType.TAKE_PROFIT_LIMIT));
     }
 
     private static TimeInForce timeInForce(final String text) {
-        return word(text, OrderField.TIME_IN_FORCE, TradingCode.INVALID_TIME_IN_FORCE,
-            EnumSet.range(TimeInForce.GTC, TimeInForce.DAY));
+        return word(text, OrderField.TIME_IN_FORCE, EnumSet.range(TimeInForce.GTC, TimeInForce.DAY));
     }
 
     private static Pricing pricing(final String text) {
-        return word(text, OrderField.PRICING, TradingCode.INVALID_PRICING, EnumSet.range(Pricing.FIXED, Pricing.SLIDE));
+        return word(text, OrderField.PRICING, EnumSet.range(Pricing.FIXED, Pricing.SLIDE));
     }
 
-    private static <E extends Enum<E>> E word(final String text, final OrderField field, final ErrorCode code, final Set<E> all) {
+    private static <E extends Enum<E>> E word(final String text, final OrderField field, final Set<E> all) {
         for (final E each : all) {
             if (each.name().equalsIgnoreCase(text)) {
                 return each;
@@ -98,7 +95,7 @@ public final class RequestedOrder {
         }
         final List<String> names = all.stream().map(Enum::name).toList();
         final String others = String.join(", ", names.subList(0, names.size() - 1));
-        throw code.error("The %s must be %s.", field, others + " or " + names.getLast());
+        throw field.rejection().error("The %s must be %s.", field, others + " or " + names.getLast());
     }
 
     private static <T> T parse(final String text, final Function<String, T> parser) {

@@ -27,6 +27,7 @@ import io.bourse.trading.SelfTradePrevention;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.LabelFields;
 import io.bourse.wire.LabelTail;
 import io.bourse.wire.OffBookFill;
 import io.bourse.wire.OrderLabel;
@@ -34,6 +35,8 @@ import org.agrona.DirectBuffer;
 
 /** Encodes the reports of accounts as frames of the binary protocol. Used by one thread. */
 public final class ReportAdapter implements ReportListener {
+    private static final OrderLabel[] LABELS = OrderLabel.values();
+
     /** Selects and receives the reports. */
     public interface Listener {
         /** Whether a report is to be encoded and passed to {@link #onReport}. */
@@ -102,9 +105,10 @@ public final class ReportAdapter implements ReportListener {
             .quoteSetId(event.quoteSetId())
             .orderListId(event.orderListId())
             .isPending(event.isPending())
-            .flags((short) LabelTail.flags(event))
-            .strategyId(LabelTail.get(event, OrderLabel.STRATEGY_ID))
-            .strategyType(LabelTail.get(event, OrderLabel.STRATEGY_TYPE));
+            .flags((short) LabelTail.flags(event));
+        for (final OrderLabel label : LABELS) {
+            LabelFields.ORDER_ACCEPTED.put(orderAccepted.buffer(), orderAccepted.offset(), label, LabelTail.get(event, label));
+        }
         append(event.accountId(), event.reportNumber(), event.clientOrderId());
     }
 

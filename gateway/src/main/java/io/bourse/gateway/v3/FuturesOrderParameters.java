@@ -71,7 +71,9 @@ enum FuturesOrderParameters {
                 term -> form.text(names.get(term)) == null ? null : term.named(names.get(term))
                     .checked(form.text(names.get(term))));
             order.type = type.type;
-            order.trailingDeltaBasisPoints = isTrailing ? form.units(callback, text -> Decimals.parse(text, 2)) : null;
+            if (isTrailing) {
+                order.set(OrderField.TRAILING_DELTA, BigDecimal.valueOf(form.units(callback, text -> Decimals.parse(text, 2))));
+            }
             order.flags = flags(form, type);
             readTimeInForce(form, order);
             PriceMatch.of(form).applyTo(order);

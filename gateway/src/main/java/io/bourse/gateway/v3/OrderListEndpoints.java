@@ -22,6 +22,7 @@ import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.persistence.query.StoredOrders;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderType;
+import io.bourse.wire.OrderLabel;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -98,10 +99,11 @@ public final class OrderListEndpoints {
     }
 
     private static OrderParameters older(final String word, final Map<String, String> own) {
+        final List<String> labels = Stream.of(OrderLabel.values()).map(OrderLabel::binanceName).toList();
         return new OrderParameters(name -> switch (name) {
             case "side", "quantity", "selfTradePreventionMode" -> name;
-            case "icebergQty", "newClientOrderId", "strategyId", "strategyType" -> named(word, name);
-            default -> own.get(name);
+            case "icebergQty", "newClientOrderId" -> named(word, name);
+            default -> labels.contains(name) ? named(word, name) : own.get(name);
         });
     }
 

@@ -90,19 +90,6 @@ record OrderParameters(UnaryOperator<String> names) {
 
     /** Returns null if the request has no such parameter. */
     private String name(final OrderField term) {
-        return switch (term) {
-            case TYPE -> names.apply("type");
-            case TIME_IN_FORCE -> names.apply("timeInForce");
-            case QUANTITY -> names.apply("quantity");
-            case QUOTE_QUANTITY -> names.apply("quoteOrderQty");
-            case PRICE -> names.apply("price");
-            case STOP_PRICE -> names.apply("stopPrice");
-            case TRAILING_DELTA -> names.apply("trailingDelta");
-            case DISPLAY_QUANTITY -> names.apply("icebergQty");
-            case STP_MODE -> names.apply("selfTradePreventionMode");
-            case PRICING -> names.apply("pegPriceType");
-            case PEG_OFFSET -> names.apply("pegOffsetValue");
-            case EXPIRE_TIME, MINIMUM_QUANTITY -> null;
-        };
+        return term.binanceName() == null ? null : names.apply(term.binanceName());
     }
 }

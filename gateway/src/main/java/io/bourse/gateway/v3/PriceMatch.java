@@ -2,6 +2,7 @@ package io.bourse.gateway.v3;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
+import io.bourse.gateway.request.OrderField;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.RequestedOrder;
 import io.bourse.marketdata.MarketDataView;
@@ -9,6 +10,7 @@ import io.bourse.schema.Pricing;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 
+import java.math.BigDecimal;
 import java.util.stream.Stream;
 
 /** Binance's ways to take the limit of an order from the book: a level of the other side, or of the order's own. */
@@ -37,7 +39,7 @@ enum PriceMatch {
     /** A new order gets its price in the engine. */
     void applyTo(final RequestedOrder order) {
         order.pricing = pricing;
-        order.pegOffsetLevels = level - 1L;
+        order.set(OrderField.PEG_OFFSET, BigDecimal.valueOf(level - 1));
     }
 
     /** The engine pegs no amend, so that gets its price from the published book. */

@@ -1,6 +1,5 @@
 package io.bourse.persistence.query;
 
-import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.persistence.query.History.OrderTerms;
 import io.bourse.schema.OrderStatus;
@@ -92,17 +91,21 @@ final class OrderRowReader {
             new OrderTerms(number(ORDERS.STOP_PRICE_TICKS), (int) number(ORDERS.TRAILING_DELTA_BASIS_POINTS),
                 number(ORDERS.TRIGGERED_NS), number(ORDERS.DISPLAY_LOTS), number(ORDERS.EXPIRE_TIME_NS),
                 text(ORDERS.SELF_TRADE_PREVENTION), number(ORDERS.PREVENTED_LOTS), number(ORDERS.ORDER_LIST_ID),
-                OrderLabel.read(label -> number(LabelColumns.of(label))), OrderFlag.of(number(ORDERS.FLAGS))));
+                OrderLabel.read(label -> number(label.field())), OrderFlag.of(number(ORDERS.FLAGS))));
     }
 
     private String text(final Field<?> column) throws SQLException {
         return row.getString(column.getName());
     }
 
-    /** Null is read as 0. */
     private long number(final Field<? extends Number> column) {
+        return number(column.getName());
+    }
+
+    /** Null is read as 0. */
+    private long number(final String column) {
         try {
-            return row.getLong(column.getName());
+            return row.getLong(column);
         } catch (final SQLException failure) {
             throw new DataAccessException("cannot read " + column, failure);
         }

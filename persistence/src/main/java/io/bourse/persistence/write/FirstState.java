@@ -5,7 +5,6 @@ import io.bourse.accounts.data.Row;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.OrderTypes;
 import io.bourse.persistence.database.CheckpointTable;
-import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Migrations;
 import io.bourse.persistence.database.Postgres;
@@ -208,7 +207,7 @@ public final class FirstState {
         final Long updatedAfterNs = it.find("updatedAfterNs", 0);
         final List<Object> labels = new ArrayList<>();
         OrderLabel.read(label -> Objects.requireNonNullElse(it.find("label", label.ordinal()), 0L))
-            .forEach((label, value) -> labels.addAll(List.of(LabelColumns.of(label).getName(), value)));
+            .forEach((label, value) -> labels.addAll(List.of(label.field(), value)));
         add(ORDER_ROWS, it,
             Stream.concat(labels.stream(), Stream.<Object>of("client_order_id", clientOrderId.isEmpty() ? null : clientOrderId,
             "side", Side.get((short) it.get("side")).name(),

@@ -1,7 +1,6 @@
 package io.bourse.persistence.write;
 
 import io.bourse.client.OrderTypes;
-import io.bourse.persistence.database.LabelColumns;
 import io.bourse.wire.OrderLabel;
 import org.jooq.TableField;
 
@@ -24,9 +23,11 @@ final class OrderRows {
     private static final List<TableField<?, ?>> RARE = List.of(
         ORDER_ROWS.STOP_PRICE_TICKS, ORDER_ROWS.TRAILING_DELTA_BASIS_POINTS, ORDER_ROWS.TRIGGERED_NS, ORDER_ROWS.DISPLAY_LOTS,
         ORDER_ROWS.EXPIRE_TIME_NS, ORDER_ROWS.ORDER_LIST_ID, ORDER_ROWS.PREVENTED_LOTS, ORDER_ROWS.FLAGS);
+    private static final List<TableField<?, ?>> OF_LABELS =
+        LABELS.stream().<TableField<?, ?>>map(label -> (TableField<?, ?>) ORDER_ROWS.field(label.field())).toList();
 
     private final CopyRows plain = new CopyRows(COMMON.toArray(TableField<?, ?>[]::new));
-    private final CopyRows complete = new CopyRows(Stream.of(COMMON, RARE, LABELS.stream().map(LabelColumns::of).toList())
+    private final CopyRows complete = new CopyRows(Stream.of(COMMON, RARE, OF_LABELS)
         .flatMap(List::stream).toArray(TableField<?, ?>[]::new));
 
     void clear() {

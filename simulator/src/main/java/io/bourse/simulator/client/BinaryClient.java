@@ -15,6 +15,7 @@ import io.bourse.trading.OpenOrderDecoder;
 import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.SessionCode;
+import io.bourse.wire.LabelFields;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -199,7 +200,8 @@ public final class BinaryClient extends ModelClient {
                 .with(Fact.CLIENT_ORDER_ID, text(order.clientOrderId())).with(Fact.QUANTITY, order.quantity())
                 .with(Fact.REMAINING, order.remaining()).with(Fact.EXECUTED, order.executed())
                 .with(Fact.LIST_ID, order.orderListId())
-                .with(Fact.LABELS, BinaryReports.labels(order.strategyId(), order.strategyType())), queriedNs);
+                .with(Fact.LABELS, LabelFields.OPEN_ORDER.read(order.buffer(), order.offset(), order.actingVersion())),
+                queriedNs);
         }
 
         @Override

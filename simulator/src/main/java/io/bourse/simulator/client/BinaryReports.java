@@ -24,8 +24,8 @@ import io.bourse.trading.PublicTradeDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.Side;
+import io.bourse.wire.LabelFields;
 import io.bourse.wire.OrderFlag;
-import io.bourse.wire.OrderLabel;
 
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -54,7 +54,8 @@ class BinaryReports implements TradingListener {
             .with(Fact.QUOTE_AMOUNT, report.quoteAmount()).with(Fact.DISPLAY_QUANTITY, report.displayQuantity())
             .with(Fact.TYPE, io.bourse.schema.OrderType.valueOf(report.orderType().name()))
             .with(Fact.TIME_IN_FORCE, io.bourse.schema.TimeInForce.valueOf(report.timeInForce().name()))
-            .with(Fact.LIST_ID, report.orderListId()).with(Fact.LABELS, labels(report.strategyId(), report.strategyType()))
+            .with(Fact.LIST_ID, report.orderListId())
+            .with(Fact.LABELS, LabelFields.ORDER_ACCEPTED.read(report.buffer(), report.offset(), report.actingVersion()))
             .with(Fact.FLAGS, OrderFlag.of(report.flags())).with(Fact.STATUS, OrderStatus.NEW));
     }
 
@@ -189,10 +190,5 @@ class BinaryReports implements TradingListener {
     private void onReport(final long number, final ReportKind kind, final Facts told) {
         witness.onReport(number, told.with(Fact.REPORT, kind));
         view.onOrder(told);
-    }
-
-    /** The binary protocol has a field for each label. They are given in the order of {@link OrderLabel}. */
-    static Map<OrderLabel, Long> labels(final long... fields) {
-        return OrderLabel.read(label -> fields[label.ordinal()]);
     }
 }

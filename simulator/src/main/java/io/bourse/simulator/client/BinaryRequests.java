@@ -7,6 +7,7 @@ import io.bourse.trading.AmendOrderBatchEncoder;
 import io.bourse.trading.CancelOrderBatchEncoder;
 import io.bourse.trading.MarginAction;
 import io.bourse.trading.NewOrderBatchEncoder;
+import io.bourse.trading.NewOrderEncoder;
 import io.bourse.trading.NewOrderListEncoder;
 import io.bourse.trading.OrderListType;
 import io.bourse.trading.OrderType;
@@ -14,11 +15,20 @@ import io.bourse.trading.Pricing;
 import io.bourse.trading.SelfTradePrevention;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import io.bourse.wire.LabelFields;
 import io.bourse.wire.OrderFlag;
-import io.bourse.wire.OrderLabel;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+
+import static io.bourse.gateway.request.OrderField.DISPLAY_QUANTITY;
+import static io.bourse.gateway.request.OrderField.EXPIRE_TIME;
+import static io.bourse.gateway.request.OrderField.MINIMUM_QUANTITY;
+import static io.bourse.gateway.request.OrderField.PRICE;
+import static io.bourse.gateway.request.OrderField.QUANTITY;
+import static io.bourse.gateway.request.OrderField.QUOTE_QUANTITY;
+import static io.bourse.gateway.request.OrderField.STOP_PRICE;
+import static io.bourse.gateway.request.OrderField.TRAILING_DELTA;
 
 /** Writes requests with the encoders of the Java trading client. */
 final class BinaryRequests {
@@ -30,16 +40,8 @@ final class BinaryRequests {
     /** The deadline is 0 for none. It is set in the requests whose effects the checks can attribute. */
     static void prepare(final TradingClient client, final Request request, final long deadlineNs) {
         switch (request) {
-            case Request.Enter(Terms it) -> client.newOrder().instrumentId(it.market.id()).clientOrderId(id(it)).side(side(it))
-                .orderType(type(it)).timeInForce(timeInForce(it)).selfTradePrevention(prevention(it)).price(it.price)
-                .quantity(it.quantity).quoteAmount(it.quoteAmount).stopPrice(it.stopPrice).displayQuantity(it.displayQuantity)
-                .trailingDeltaBasisPoints(it.trailingDelta).expireTimeNs(TimeUnit.MILLISECONDS.toNanos(it.expireTimeMs))
-                .minimumQuantity(it.minimumQuantity).pricing(Pricing.valueOf(it.pricing.name()))
-                .strategyId(it.label(OrderLabel.STRATEGY_ID)).strategyType(it.label(OrderLabel.STRATEGY_TYPE))
-                .flags((short) OrderFlag.bits(it.flags))
-                .cancelOnDisconnect((short) (it.cancelsOnDisconnect ? 1 : 0)).deadlineNs(deadlineNs);
-            case Request.EnterBatch it ->
-                batch(client.newOrderBatch().deadlineNs(deadlineNs).ordersCount(it.orders().size()), it.orders());
+            case Request.Enter(Terms it) -> enter(client.newOrder().deadlineNs(deadlineNs), it);
+            case Request.EnterBatch it -> batch(client.newOrderBatch().deadlineNs(deadlineNs), it.orders());
             case Request.EnterList it -> list(client.newOrderList().instrumentId(it.orders().getFirst().market.id())
                 .clientListId(Long.parseLong(it.clientListId())).listType(OrderListType.valueOf(it.type().name()))
                 .deadlineNs(deadlineNs).ordersCount(it.orders().size()), it.orders());
@@ -59,8 +61,8 @@ final class BinaryRequests {
                 it.amends().forEach(amend ->
                     amends.next().orderId(amend.order().number(Fact.ORDER_ID)).price(amend.price()).quantity(amend.quantity()));
             }
-            case Request.Replace(Facts original, Terms it) -> client.replaceOrder().clientOrderId(id(it)).price(it.price)
-                .originalOrderId(original.number(Fact.ORDER_ID)).quantity(it.quantity).selfTradePrevention(prevention(it))
+            case Request.Replace(Facts original, Terms it) -> client.replaceOrder().clientOrderId(id(it)).price(it.get(PRICE))
+                .originalOrderId(original.number(Fact.ORDER_ID)).quantity(it.get(QUANTITY)).selfTradePrevention(prevention(it))
                 .deadlineNs(deadlineNs);
             case Request.Protect it ->
                 client.resetProtection().quoteSetId(QUOTE_SET).windowNs(TimeUnit.SECONDS.toNanos(10)).maxFills(it.maxFills());
@@ -72,23 +74,35 @@ final class BinaryRequests {
         }
     }
 
-    private static void batch(final NewOrderBatchEncoder.OrdersEncoder entries, final List<Terms> orders) {
+    private static void enter(final NewOrderEncoder request, final Terms it) {
+        request.instrumentId(it.market.id()).clientOrderId(id(it)).side(side(it)).orderType(type(it))
+            .timeInForce(timeInForce(it)).selfTradePrevention(prevention(it)).price(it.get(PRICE)).quantity(it.get(QUANTITY))
+            .quoteAmount(it.get(QUOTE_QUANTITY)).stopPrice(it.get(STOP_PRICE)).displayQuantity(it.get(DISPLAY_QUANTITY))
+            .trailingDeltaBasisPoints((int) it.get(TRAILING_DELTA)).minimumQuantity(it.get(MINIMUM_QUANTITY))
+            .expireTimeNs(TimeUnit.MILLISECONDS.toNanos(it.get(EXPIRE_TIME))).pricing(Pricing.valueOf(it.pricing.name()))
+            .flags((short) OrderFlag.bits(it.flags)).cancelOnDisconnect((short) (it.cancelsOnDisconnect ? 1 : 0));
+        LabelFields.NEW_ORDER.write(request.buffer(), request.offset(), it.labels);
+    }
+
+    private static void batch(final NewOrderBatchEncoder request, final List<Terms> orders) {
+        final NewOrderBatchEncoder.OrdersEncoder entries = request.ordersCount(orders.size());
         for (final Terms it : orders) {
+            final int offset = request.limit();
             entries.next().instrumentId(it.market.id()).clientOrderId(id(it)).side(side(it)).orderType(type(it))
-                .timeInForce(timeInForce(it)).selfTradePrevention(prevention(it)).price(it.price).quantity(it.quantity)
-                .quoteAmount(it.quoteAmount).stopPrice(it.stopPrice).displayQuantity(it.displayQuantity)
-                .trailingDeltaBasisPoints(it.trailingDelta).expireTimeNs(TimeUnit.MILLISECONDS.toNanos(it.expireTimeMs))
-                .minimumQuantity(it.minimumQuantity).pricing(Pricing.valueOf(it.pricing.name()))
-                .strategyId(it.label(OrderLabel.STRATEGY_ID)).strategyType(it.label(OrderLabel.STRATEGY_TYPE))
-                .flags((short) OrderFlag.bits(it.flags))
-                .cancelOnDisconnect((short) (it.cancelsOnDisconnect ? 1 : 0));
+                .timeInForce(timeInForce(it)).selfTradePrevention(prevention(it)).price(it.get(PRICE)).quantity(it.get(QUANTITY))
+                .quoteAmount(it.get(QUOTE_QUANTITY)).stopPrice(it.get(STOP_PRICE)).displayQuantity(it.get(DISPLAY_QUANTITY))
+                .trailingDeltaBasisPoints((int) it.get(TRAILING_DELTA)).minimumQuantity(it.get(MINIMUM_QUANTITY))
+                .expireTimeNs(TimeUnit.MILLISECONDS.toNanos(it.get(EXPIRE_TIME))).pricing(Pricing.valueOf(it.pricing.name()))
+                .flags((short) OrderFlag.bits(it.flags)).cancelOnDisconnect((short) (it.cancelsOnDisconnect ? 1 : 0));
+            LabelFields.BATCHED_ORDER.write(request.buffer(), offset, it.labels);
         }
     }
 
     private static void list(final NewOrderListEncoder.OrdersEncoder entries, final List<Terms> orders) {
         for (final Terms it : orders) {
             entries.next().clientOrderId(id(it)).side(side(it)).orderType(type(it)).timeInForce(timeInForce(it))
-                .selfTradePrevention(prevention(it)).price(it.price).quantity(it.quantity).stopPrice(it.stopPrice);
+                .selfTradePrevention(prevention(it)).price(it.get(PRICE)).quantity(it.get(QUANTITY))
+                .stopPrice(it.get(STOP_PRICE));
         }
     }
 

@@ -36,6 +36,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.request.OrderField.PRICE;
+import static io.bourse.gateway.request.OrderField.QUANTITY;
+
 /** A market maker that speaks FIX 4.4. */
 public final class FixClient extends ModelClient {
     /** Some responses read PostgreSQL, and may wait for it one after the other. */
@@ -141,7 +144,8 @@ public final class FixClient extends ModelClient {
                 null);
             case Request.Amend it -> amend(it);
             case Request.AmendBatch it -> it.amends().forEach(this::amend);
-            case Request.Replace it -> amend(new Request.Amend(it.original(), it.order().price, it.order().quantity, id));
+            case Request.Replace it ->
+                amend(new Request.Amend(it.original(), it.order().get(PRICE), it.order().get(QUANTITY), id));
             case Request.Protect it -> send(FixRequests.protection(id, it.maxFills()), id, null, null);
             case Request.Quote it -> send(FixRequests.quote(id, it), id, null, null);
             // A response can be lost with a reset of the sequence, and then this client could not book a transfer.

@@ -1,5 +1,6 @@
 package io.bourse.simulator.client;
 
+import io.bourse.gateway.request.OrderField;
 import io.bourse.schema.MarginAction;
 import io.bourse.schema.Pricing;
 import io.bourse.simulator.truth.Attempts;
@@ -11,7 +12,6 @@ import quickfix.field.AccountType;
 import quickfix.field.BidPx;
 import quickfix.field.BidSize;
 import quickfix.field.BidType;
-import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
 import quickfix.field.ClearingBusinessDate;
 import quickfix.field.ExecInst;
@@ -23,8 +23,6 @@ import quickfix.field.MDEntryType;
 import quickfix.field.MDReqID;
 import quickfix.field.MDUpdateType;
 import quickfix.field.MarketDepth;
-import quickfix.field.MaxFloor;
-import quickfix.field.MinQty;
 import quickfix.field.MsgType;
 import quickfix.field.NoMDEntryTypes;
 import quickfix.field.NoOrders;
@@ -35,18 +33,15 @@ import quickfix.field.OfferPx;
 import quickfix.field.OfferSize;
 import quickfix.field.OrdType;
 import quickfix.field.OrderID;
-import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.PegOffsetType;
 import quickfix.field.PegOffsetValue;
 import quickfix.field.PosReqID;
 import quickfix.field.PosReqType;
-import quickfix.field.Price;
 import quickfix.field.QuoteEntryID;
 import quickfix.field.QuoteID;
 import quickfix.field.QuoteSetID;
 import quickfix.field.Side;
-import quickfix.field.StopPx;
 import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
 import quickfix.field.TargetStrategyParameters;
@@ -58,6 +53,9 @@ import quickfix.field.TransactTime;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import static io.bourse.gateway.request.OrderField.EXPIRE_TIME;
+import static io.bourse.gateway.request.OrderField.TRAILING_DELTA;
 
 /** Writes requests as FIX messages. */
 final class FixRequests {
@@ -142,18 +140,13 @@ final class FixRequests {
         message.with(Symbol.FIELD, order.market).with(Side.FIELD, isBuy ? Side.BUY : Side.SELL)
             .with(OrdType.FIELD, type(order)).with(TimeInForce.FIELD, timeInForce(order))
             .with(ExecInst.FIELD, instructions.isEmpty() ? null : instructions)
-            .with(OrderQty.FIELD, order.quantity == 0 ? null : Market.quantity(order.quantity))
-            .with(CashOrderQty.FIELD, order.quoteAmount == 0 ? null : Market.amount(order.quoteAmount))
-            .with(Price.FIELD, order.price == 0 ? null : Market.price(order.price))
-            .with(StopPx.FIELD, order.stopPrice == 0 ? null : Market.price(order.stopPrice))
-            .with(MaxFloor.FIELD, order.displayQuantity == 0 ? null : Market.quantity(order.displayQuantity))
-            .with(MinQty.FIELD, order.minimumQuantity == 0 ? null : Market.quantity(order.minimumQuantity))
-            .with(ExpireTime.FIELD, order.expireTimeMs == 0 ? null : FixMessage.time(order.expireTimeMs))
-            .with(PegOffsetValue.FIELD, order.trailingDelta == 0 ? null : order.trailingDelta)
-            .with(PegOffsetType.FIELD, order.trailingDelta == 0 ? null : PegOffsetType.BASIS_POINTS)
+            .with(ExpireTime.FIELD, order.get(EXPIRE_TIME) == 0 ? null : FixMessage.time(order.get(EXPIRE_TIME)))
+            .with(PegOffsetValue.FIELD, order.spelled(TRAILING_DELTA))
+            .with(PegOffsetType.FIELD, order.get(TRAILING_DELTA) == 0 ? null : PegOffsetType.BASIS_POINTS)
             .with(TargetStrategyParameters.FIELD, order.labels.isEmpty() ? null : order.labels.keySet().stream()
-                .map(label -> label.field() + ":" + order.label(label)).collect(Collectors.joining(" ")))
+                .map(label -> label.field() + ":" + order.labels.get(label)).collect(Collectors.joining(" ")))
             .with(SELF_TRADE_PREVENTION, order.selfTradePrevention);
+        OrderField.WITH_FIX_TAG.forEach(term -> message.with(term.fixTag(), order.spelled(term)));
         order.flags.stream().filter(flag -> flag.fixTag() != 0).forEach(flag -> message.with(flag.fixTag(), "Y"));
         return message;
     }
@@ -166,7 +159,7 @@ final class FixRequests {
             default -> "";
         };
         return Stream.of(order.type == io.bourse.schema.OrderType.LIMIT_MAKER ? "6" : "", pricing,
-            order.trailingDelta == 0 ? "" : "a", order.cancelsOnDisconnect ? "Q" : "",
+            order.get(TRAILING_DELTA) == 0 ? "" : "a", order.cancelsOnDisconnect ? "Q" : "",
             order.flags.contains(OrderFlag.REDUCE_ONLY) ? "E" : "")
             .filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
     }

@@ -18,6 +18,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import static io.bourse.gateway.request.OrderField.PRICE;
+import static io.bourse.gateway.request.OrderField.QUANTITY;
+
 /** A program that was written for Binance's futures: limit and market orders under {@code /fapi}, with a listen key. */
 public final class FuturesClient extends WebClient {
     private static final String ORDER = "/fapi/v1/order";
@@ -98,16 +101,17 @@ public final class FuturesClient extends WebClient {
 
     private void enter(final Terms wanted, final Line line) {
         final Terms order = new Terms(wanted.clientOrderId, wanted.market, wanted.side);
-        order.price = wanted.price;
-        order.quantity = Math.max(1, wanted.quantity);
-        order.type = order.price == 0 ? OrderType.MARKET : OrderType.LIMIT;
-        order.timeInForce = order.price == 0 ? TimeInForce.IOC : TimeInForce.GTC;
+        order.set(PRICE, wanted.get(PRICE));
+        order.set(QUANTITY, Math.max(1, wanted.get(QUANTITY)));
+        order.type = order.get(PRICE) == 0 ? OrderType.MARKET : OrderType.LIMIT;
+        order.timeInForce = order.get(PRICE) == 0 ? TimeInForce.IOC : TimeInForce.GTC;
         order.flags = wanted.flags.isEmpty() ? Set.of() : Set.of(OrderFlag.REDUCE_ONLY);
         final long deadlineMs = host.timeMs() + RECEIVE_WINDOW_MS;
         final Attempts.Attempt attempt = entry(order, deadlineMs);
         final Reply reply = line.signed("POST", ORDER, timed().with("newClientOrderId", order.clientOrderId)
-            .with("side", order.side).with("type", order.type).with("timeInForce", order.price == 0 ? null : order.timeInForce)
-            .with("price", order.price, Market::price).with("quantity", order.quantity, Market::quantity).with("reduceOnly",
+            .with("side", order.side).with("type", order.type)
+            .with("timeInForce", order.get(PRICE) == 0 ? null : order.timeInForce)
+            .with("price", order.spelled(PRICE)).with("quantity", order.spelled(QUANTITY)).with("reduceOnly",
             !order.flags.isEmpty()));
         onOrder(reply, reply.body());
         settleEntry(attempt, order, reply, deadlineMs, line);

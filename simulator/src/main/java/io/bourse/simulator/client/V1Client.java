@@ -1,6 +1,7 @@
 package io.bourse.simulator.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.gateway.request.OrderField;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
@@ -302,15 +303,11 @@ public final class V1Client extends WebClient {
 
     private static Fields fields(final Terms order) {
         final Fields fields = new Fields();
+        OrderField.NUMBERS.forEach(term -> fields.with(term.toString(), order.spelled(term)));
         order.labels.forEach((label, value) -> fields.with(label.field(), value));
         order.flags.forEach(flag -> fields.with(flag.field(), true));
         return fields.with("client_order_id", order.clientOrderId).with("side", order.side).with("type", order.type)
             .with("time_in_force", order.type == OrderType.MARKET ? null : order.timeInForce)
-            .with("price", order.price, Market::price).with("quantity", order.quantity, Market::quantity)
-            .with("quote_quantity", order.quoteAmount, Market::amount).with("stop_price", order.stopPrice, Market::price)
-            .with("trailing_delta", order.trailingDelta, Long::valueOf).with("expire_time", order.expireTimeMs, Long::valueOf)
-            .with("display_quantity", order.displayQuantity, Market::quantity)
-            .with("minimum_quantity", order.minimumQuantity, Market::quantity)
             .with("pricing", order.pricing == Pricing.FIXED ? null : order.pricing)
             .with("stp_mode", order.selfTradePrevention);
     }

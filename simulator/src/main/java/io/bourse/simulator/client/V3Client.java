@@ -1,6 +1,7 @@
 package io.bourse.simulator.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.gateway.request.OrderField;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
@@ -18,6 +19,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+
+import static io.bourse.gateway.request.OrderField.PRICE;
+import static io.bourse.gateway.request.OrderField.QUANTITY;
+import static io.bourse.gateway.request.OrderField.STOP_PRICE;
 
 /** A program that was written for Binance: {@code /api/v3} by HTTP and by the WebSocket API, with its streams. */
 public final class V3Client extends WebClient {
@@ -149,9 +154,9 @@ public final class V3Client extends WebClient {
             final String group = isWorking ? "working" : list.type() == OrderListType.OCO ? "" : "pending";
             final boolean isAbove = (order.side == Side.SELL) == (order.type == OrderType.LIMIT_MAKER);
             final String prefix = isPaired ? name(group, isAbove ? "Above" : "Below") : group;
-            fields.with(name(group, "Side"), order.side).with(name(group, "Quantity"), order.quantity, Market::quantity)
+            fields.with(name(group, "Side"), order.side).with(name(group, "Quantity"), order.spelled(QUANTITY))
                 .with(prefix + "Type", order.type).with(prefix + "ClientOrderId", order.clientOrderId)
-                .with(prefix + "Price", order.price, Market::price).with(prefix + "StopPrice", order.stopPrice, Market::price)
+                .with(prefix + "Price", order.spelled(PRICE)).with(prefix + "StopPrice", order.spelled(STOP_PRICE))
                 .with(prefix + "TimeInForce", isWorking ? order.timeInForce : null);
         }
         final List<Attempts.Attempt> attempts = orders.stream().map(order -> entry(order, deadlineMs(fields))).toList();
@@ -232,11 +237,10 @@ public final class V3Client extends WebClient {
         order.pricing = order.pricing == Pricing.SLIDE ? Pricing.FIXED : order.pricing;
         fields.with("newClientOrderId", order.clientOrderId).with("side", order.side).with("type", order.type)
             .with("timeInForce", order.type.name().endsWith("LIMIT") ? order.timeInForce : null)
-            .with("price", order.price, Market::price).with("quantity", order.quantity, Market::quantity)
-            .with("quoteOrderQty", order.quoteAmount, Market::amount).with("stopPrice", order.stopPrice, Market::price)
-            .with("trailingDelta", order.trailingDelta, Long::valueOf).with("icebergQty", order.displayQuantity, Market::quantity)
             .with("pegPriceType", order.pricing == Pricing.FIXED ? null : order.pricing)
             .with("selfTradePreventionMode", order.selfTradePrevention);
+        OrderField.NUMBERS.stream().filter(term -> term.binanceName() != null)
+            .forEach(term -> fields.with(term.binanceName(), order.spelled(term)));
         order.labels.forEach((label, value) -> fields.with(label.binanceName(), value));
         return fields;
     }

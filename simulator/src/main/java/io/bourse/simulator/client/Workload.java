@@ -18,6 +18,15 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
+import static io.bourse.gateway.request.OrderField.DISPLAY_QUANTITY;
+import static io.bourse.gateway.request.OrderField.EXPIRE_TIME;
+import static io.bourse.gateway.request.OrderField.MINIMUM_QUANTITY;
+import static io.bourse.gateway.request.OrderField.PRICE;
+import static io.bourse.gateway.request.OrderField.QUANTITY;
+import static io.bourse.gateway.request.OrderField.QUOTE_QUANTITY;
+import static io.bourse.gateway.request.OrderField.STOP_PRICE;
+import static io.bourse.gateway.request.OrderField.TRAILING_DELTA;
+
 /** Chooses the random requests of all clients. Prices stay near one level, so that orders trade and stops trigger. */
 public final class Workload {
     /** The price around which all markets trade, in ticks. */
@@ -92,8 +101,8 @@ public final class Workload {
             case 0, 1 -> withoutLimit(order, OrderType.MARKET).timeInForce = TimeInForce.IOC;
             case 2 -> {
                 withoutLimit(order, OrderType.MARKET).timeInForce = TimeInForce.IOC;
-                order.quoteAmount = order.quantity * MIDDLE * Market.TICK_LOT_UNITS;
-                order.quantity = 0;
+                order.set(QUOTE_QUANTITY, order.get(QUANTITY) * MIDDLE * Market.TICK_LOT_UNITS);
+                order.set(QUANTITY, 0);
             }
             case 3 -> order.type = OrderType.LIMIT_MAKER;
             case 4 -> stop(withoutLimit(order, scheduler.pick(List.of(OrderType.STOP_LOSS, OrderType.TAKE_PROFIT))));
@@ -101,16 +110,16 @@ public final class Workload {
                 order.type = scheduler.pick(List.of(OrderType.STOP_LOSS_LIMIT, OrderType.TAKE_PROFIT_LIMIT));
                 stop(order);
             }
-            case 6 -> withoutLimit(order, OrderType.STOP_LOSS).trailingDelta = random.nextInt(20, 80);
+            case 6 -> withoutLimit(order, OrderType.STOP_LOSS).set(TRAILING_DELTA, random.nextInt(20, 80));
             case 7 -> order.timeInForce = scheduler.pick(List.of(TimeInForce.IOC, TimeInForce.FOK, TimeInForce.DAY));
             case 8 -> {
                 order.timeInForce = TimeInForce.GTD;
-                order.expireTimeMs = scheduler.running().timeMs() + random.nextInt(500, 20_000);
+                order.set(EXPIRE_TIME, scheduler.running().timeMs() + random.nextInt(500, 20_000));
             }
-            case 9 -> order.displayQuantity = Math.max(1, order.quantity / 3);
+            case 9 -> order.set(DISPLAY_QUANTITY, Math.max(1, order.get(QUANTITY) / 3));
             case 10 -> {
                 order.timeInForce = TimeInForce.IOC;
-                order.minimumQuantity = Math.max(1, order.quantity / 2);
+                order.set(MINIMUM_QUANTITY, Math.max(1, order.get(QUANTITY) / 2));
             }
             case 11 -> withoutLimit(order, OrderType.LIMIT).pricing =
                 scheduler.pick(List.of(Pricing.PRIMARY_PEG, Pricing.MARKET_PEG));
@@ -126,14 +135,14 @@ public final class Workload {
 
     /** Any flag that the type allows can occur, also in a combination that the engine rejects. */
     private Terms withFlags(final Terms order) {
-        final boolean isStop = order.stopPrice != 0 || order.trailingDelta != 0;
+        final boolean isStop = order.get(STOP_PRICE) != 0 || order.get(TRAILING_DELTA) != 0;
         order.flags = OrderFlag.where(flag -> switch (flag.use()) {
             case ANY_ORDER -> scheduler.chance(flag == OrderFlag.REDUCE_ONLY ? 0.25 : 0.05);
             case STOP, TRIGGER -> isStop && scheduler.chance(0.35);
             case REPORT -> false;
         });
         if (order.flags.contains(OrderFlag.CLOSE_POSITION)) {
-            order.quantity = 0;
+            order.set(QUANTITY, 0);
         }
         return order;
     }
@@ -153,10 +162,10 @@ public final class Workload {
         final Side exit = entry.side == Side.BUY ? Side.SELL : Side.BUY;
         final Terms target = limit(market, exit);
         target.type = OrderType.LIMIT_MAKER;
-        target.price = passivePrice(exit);
+        target.set(PRICE, passivePrice(exit));
         final Terms stop = stop(withoutLimit(limit(market, exit), OrderType.STOP_LOSS));
-        target.quantity = entry.quantity;
-        stop.quantity = entry.quantity;
+        target.set(QUANTITY, entry.get(QUANTITY));
+        stop.set(QUANTITY, entry.get(QUANTITY));
         target.selfTradePrevention = entry.selfTradePrevention;
         stop.selfTradePrevention = entry.selfTradePrevention;
         return switch (random.nextInt(3)) {
@@ -168,21 +177,21 @@ public final class Workload {
 
     private Terms limit(final Market market, final Side side) {
         final Terms order = new Terms(nextId(), market, side);
-        order.price = scheduler.chance(0.5) ? passivePrice(side) : nearPrice();
-        order.quantity = quantity();
+        order.set(PRICE, scheduler.chance(0.5) ? passivePrice(side) : nearPrice());
+        order.set(QUANTITY, quantity());
         order.selfTradePrevention = scheduler.chance(0.3) ? scheduler.pick(PREVENTIONS) : null;
         return order;
     }
 
     private static Terms withoutLimit(final Terms order, final OrderType type) {
         order.type = type;
-        order.price = 0;
+        order.set(PRICE, 0);
         return order;
     }
 
     private Terms stop(final Terms order) {
         final boolean isLoss = order.type == OrderType.STOP_LOSS || order.type == OrderType.STOP_LOSS_LIMIT;
-        order.stopPrice = passivePrice(isLoss == (order.side == Side.BUY) ? Side.SELL : Side.BUY);
+        order.set(STOP_PRICE, passivePrice(isLoss == (order.side == Side.BUY) ? Side.SELL : Side.BUY));
         return order;
     }
 
