@@ -2,7 +2,6 @@ package io.bourse.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
-import io.bourse.client.rest.RestClient;
 import io.bourse.tools.load.ExchangeAddress;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadResult;
@@ -38,14 +37,17 @@ final class ClusterMeasurement {
     private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
     private final Map<String, PerMessage> cpuByRole = new LinkedHashMap<>();
     private final ClusterSubject subject;
+    private final ClusterProcesses processes;
     private final LoadGenerator load;
     private final int window;
     private final long durationNs;
     private double coldP50Us;
     private Histogram latencyNs;
 
-    ClusterMeasurement(final ClusterSubject subject, final LoadGenerator load, final int window, final long durationNs) {
+    ClusterMeasurement(final ClusterSubject subject, final ClusterProcesses processes, final LoadGenerator load, final int window,
+        final long durationNs) {
         this.subject = subject;
+        this.processes = processes;
         this.load = load;
         this.window = window;
         this.durationNs = durationNs;
@@ -53,7 +55,7 @@ final class ClusterMeasurement {
 
     /** What has been measured, without the clients and their buffers. */
     Results results() {
-        return new Results(figures, cpuByRole, latencyNs);
+        return new Results(new EnumMap<>(figures), new LinkedHashMap<>(cpuByRole), latencyNs);
     }
 
     /** To be called first. */
@@ -76,8 +78,8 @@ final class ClusterMeasurement {
         figures.put(Figure.WARM_UP, (System.nanoTime() - startNs) / 1e9);
     }
 
-    void highest(final ClusterProcesses processes) throws IOException {
-        settleDisk();
+    void highest() throws IOException {
+        settle();
         final long bytesBefore = subject.hasPersistence() ? ExchangeAddress.of(processes.data()).databaseBytes() : 0;
         final Map<String, ProcessorTime> before = processes.processorTimes();
         final LoadResult result = load.withWindow(window, durationNs);
@@ -98,8 +100,9 @@ final class ClusterMeasurement {
         figures.put(Figure.RATE_P99, result.percentileUs(99));
     }
 
-    void latencies() throws IOException {
-        settleDisk();
+    /** Measures the latency at 1,000 messages per second. */
+    void latency() throws IOException {
+        settle();
         final LoadResult slow = load.atRate(SLOW_RATE, durationNs);
         final List<Double> p99sUs = slow.windowsNs().stream().map(each -> each.getValueAtPercentile(99) / 1e3).sorted().toList();
         latencyNs = slow.latencyNs();
@@ -111,7 +114,10 @@ final class ClusterMeasurement {
         if (coldP50Us > 0) {
             figures.put(Figure.COLD_P50, coldP50Us / slow.percentileUs(50));
         }
-        settleDisk();
+    }
+
+    void otherLatencies() throws IOException {
+        settle();
         final MachineCounts before = MachineCounts.read();
         final LoadResult quiet = load.atRate(QUIET_RATE, durationNs);
         final MachineCounts after = MachineCounts.read();
@@ -128,7 +134,7 @@ final class ClusterMeasurement {
 
     /** Sends at 80 % of the highest stored rate, however far the consumers fall behind. */
     void sustained(final long lengthNs) throws IOException {
-        settleDisk();
+        settle();
         final double perNs = SUSTAINED_SHARE * figures.get(Figure.STORED_RATE) / SECOND_NS;
         final Deque<Step> unstored = new ArrayDeque<>();
         final long startNs = System.nanoTime();
@@ -139,7 +145,7 @@ final class ClusterMeasurement {
             // A step makes up for the time between steps, at no more than the highest rate.
             final double dueCount = Math.min(perNs * (stepNs + STEP_NS - startNs) - answered, perNs * STEP_NS / SUSTAINED_SHARE);
             answered += load.atRate((int) (dueCount * SECOND_NS / STEP_NS), STEP_NS).answered();
-            final JsonNode health = health();
+            final JsonNode health = processes.health();
             unstored.add(new Step(stepNs, health.path("event_sequence").asLong()));
             lagNsMax = Math.max(lagNsMax, System.nanoTime() - unstored.getFirst().beganNs);
             unstored.removeIf(step -> step.eventSequence <= storedSequence(health));
@@ -148,7 +154,7 @@ final class ClusterMeasurement {
         figures.put(Figure.SUSTAINED_LAG, lagNsMax / 1e6);
     }
 
-    /** To be called after {@link #latencies}. */
+    /** To be called after {@link #otherLatencies}. */
     void signedRest(final LoadGenerator rest, final long warmUpNs) {
         rest.atRate(SLOW_RATE, warmUpNs);
         figures.put(Figure.SIGNED_REST, rest.atRate(QUIET_RATE, durationNs).percentileUs(50) / figures.get(Figure.QUIET_P50));
@@ -165,14 +171,14 @@ final class ClusterMeasurement {
         return answered * 1e9 / (System.nanoTime() - startNs);
     }
 
-    /** Writes out what earlier phases have left in the page cache, so that a phase pays only for its own writes. */
-    private void settleDisk() throws IOException {
+    /** Waits for the stores, the snapshots and the page cache, so that a phase pays only for its own work. */
+    void settle() throws IOException {
         awaitStored();
         final long startNs = System.nanoTime();
         final Process sync = new ProcessBuilder("sync").start();
-        while (sync.isAlive()) {
+        while (sync.isAlive() || processes.isWritingSnapshot()) {
             if (System.nanoTime() - startNs > CATCH_UP_TIMEOUT_NS) {
-                throw new BenchException("the disk does not finish its writes");
+                throw new BenchException("the disk or a snapshot does not finish");
             }
             pause();
         }
@@ -183,8 +189,8 @@ final class ClusterMeasurement {
             return;
         }
         final long startNs = System.nanoTime();
-        final long wanted = health().path("event_sequence").asLong();
-        while (storedSequence(health()) < wanted) {
+        final long wanted = processes.health().path("event_sequence").asLong();
+        while (storedSequence(processes.health()) < wanted) {
             if (System.nanoTime() - startNs > CATCH_UP_TIMEOUT_NS) {
                 throw new BenchException("the consumers do not catch up");
             }
@@ -200,10 +206,6 @@ final class ClusterMeasurement {
     private static long storedSequence(final JsonNode health) {
         return Math.min(health.path("persistence").path("event_sequence").asLong(),
             health.path("market_data").path("event_sequence").asLong());
-    }
-
-    private static JsonNode health() {
-        return RestClient.anonymous("http://127.0.0.1:" + ClusterProcesses.HTTP_PORT).get("/api/v1/health").json();
     }
 
     /** The processor time is that at the highest rate, and the latency that at 1,000 messages per second. */

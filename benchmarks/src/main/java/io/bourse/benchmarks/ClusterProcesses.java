@@ -1,5 +1,7 @@
 package io.bourse.benchmarks;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.rest.RestClient;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.JvmCommand;
@@ -19,10 +21,12 @@ import java.util.stream.Stream;
 
 /** The processes of one subject, on loopback, with a folder that is deleted on close. */
 final class ClusterProcesses implements AutoCloseable {
-    static final int HTTP_PORT = 18_080;
     static final String LOAD_GENERATOR = "load generator";
 
+    private static final int HTTP_PORT = 18_080;
     private static final int PORT_BASE = 19_000;
+    /** The other build has ports of its own, so that it can run at the same time. */
+    private static final int RELEASE_PORT_OFFSET = 2_000;
     private static final String HOST = "127.0.0.1";
     private static final int READY_TIMEOUT_SECONDS = 200;
     private static final int STOP_TIMEOUT_SECONDS = 10;
@@ -67,7 +71,17 @@ final class ClusterProcesses implements AutoCloseable {
     }
 
     ClusterEndpoints endpoints() {
-        return new ClusterEndpoints(Collections.nCopies(subject.memberCount(), HOST), PORT_BASE);
+        return new ClusterEndpoints(Collections.nCopies(subject.memberCount(), HOST), port(PORT_BASE));
+    }
+
+    JsonNode health() {
+        return RestClient.anonymous("http://" + HOST + ":" + port(HTTP_PORT)).get("/api/v1/health").json();
+    }
+
+    /** A member has a child process only while it writes a snapshot. */
+    boolean isWritingSnapshot() {
+        return processes.entrySet().stream().filter(each -> each.getKey().startsWith("member-"))
+            .anyMatch(each -> each.getValue().children().findAny().isPresent());
     }
 
     /** File with the key of the cluster. */
@@ -118,9 +132,8 @@ final class ClusterProcesses implements AutoCloseable {
 
     private void start() throws IOException {
         if (subject.hasGateway()) {
-            cluster("up", "--no-demo", "--http-port",
-                Integer.toString(HTTP_PORT), "--cluster-port-base", Integer.toString(PORT_BASE), "--durability", durability,
-                "--members", Integer.toString(subject.memberCount()));
+            cluster("up", "--no-demo", "--http-port=" + port(HTTP_PORT), "--cluster-port-base=" + port(PORT_BASE),
+                "--durability", durability, "--members", Integer.toString(subject.memberCount()));
             if (subject.isSpinning()) {
                 restartWith("member-0", "--cores=0");
                 if (Runtime.getRuntime().availableProcessors() >= CORES_FOR_SPINNING_GATEWAY) {
@@ -150,6 +163,10 @@ final class ClusterProcesses implements AutoCloseable {
             processes.put(name, launch(name, subject.isEcho() ? "io.bourse.node.EchoMember" : "io.bourse.node.ClusterNode",
                 arguments).toHandle());
         }
+    }
+
+    private int port(final int usual) {
+        return subject == ClusterSubject.RELEASE ? usual + RELEASE_PORT_OFFSET : usual;
     }
 
     private void restartWith(final String role, final String option) throws IOException {

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** What {@code ./bourse bench cluster} prints: medians, and their ratios to the reference of each subject. */
 final class ClusterReport {
@@ -40,6 +41,11 @@ final class ClusterReport {
         runs.keySet().forEach(subject -> roles(subject).forEach((role, cpu) ->
             out.printf(Locale.ROOT, "%-15s%-17s%14.1f%15.2f  %-18s%14.1f%,24.0f%n", subject.text(), role, cpu.totalUs(),
                 relativeCpu(subject, role), cpu.busiestThread(), cpu.busiestUs(), 1e6 / cpu.busiestUs())));
+        if (hasPair()) {
+            out.printf("%n%-48s%8s%8s%8s%n", "binary to release, within a run", "median", "lowest", "highest");
+            toRelease().forEach((title, ratio) ->
+                out.printf(Locale.ROOT, "%-48s%8.2f%8.2f%8.2f%n", title, ratio.median(), ratio.lowest(), ratio.highest()));
+        }
     }
 
     /** Draws the latencies of all runs of each subject. */
@@ -66,13 +72,42 @@ final class ClusterReport {
             final ObjectNode relative = figures.putObject("cpuToLoadGeneratorByRole");
             roles(subject).keySet().forEach(role -> relative.put(role, relativeCpu(subject, role)));
         }
+        if (hasPair()) {
+            report.set("binaryToRelease", new ObjectMapper().valueToTree(toRelease()));
+        }
         return report;
+    }
+
+    private boolean hasPair() {
+        return runs.keySet().containsAll(List.of(ClusterSubject.BINARY, ClusterSubject.RELEASE));
+    }
+
+    private Map<String, Ratio> toRelease() {
+        final Map<String, Ratio> ratios = new LinkedHashMap<>();
+        ratios.put("rate until stored", toRelease(run -> run.figures().get(Figure.STORED_RATE)));
+        ratios.put("p50 at 1,000/s", toRelease(run -> run.figures().get(Figure.P50)));
+        for (final String role : roles(ClusterSubject.BINARY).keySet()) {
+            ratios.put("CPU of " + role, toRelease(run -> run.cpuByRole().get(role).totalUs()));
+            ratios.put("CPU of " + role + " to the load's", toRelease(run -> relativeCpu(run, role)));
+        }
+        return ratios;
+    }
+
+    private Ratio toRelease(final Function<Results, Double> figure) {
+        final List<Results> own = runs.get(ClusterSubject.BINARY);
+        final List<Results> other = runs.get(ClusterSubject.RELEASE);
+        final List<Double> sorted =
+            IntStream.range(0, own.size()).mapToObj(i -> figure.apply(own.get(i)) / figure.apply(other.get(i))).sorted().toList();
+        return new Ratio(sorted.get(sorted.size() / 2), sorted.getFirst(), sorted.getLast());
     }
 
     /** A role's processor time relative to the load generator's in the same window, which removes the speed of the host. */
     private double relativeCpu(final ClusterSubject subject, final String role) {
-        return median(subject,
-            run -> run.cpuByRole().get(role).totalUs() / run.cpuByRole().get(ClusterProcesses.LOAD_GENERATOR).totalUs());
+        return median(subject, run -> relativeCpu(run, role));
+    }
+
+    private static double relativeCpu(final Results run, final String role) {
+        return run.cpuByRole().get(role).totalUs() / run.cpuByRole().get(ClusterProcesses.LOAD_GENERATOR).totalUs();
     }
 
     /** For each role that has worked, the run in which its processor time is the median. */
@@ -108,5 +143,8 @@ final class ClusterReport {
         final List<Double> sorted =
             runs.getOrDefault(subject, List.of()).stream().map(figure).filter(Objects::nonNull).sorted().toList();
         return sorted.isEmpty() ? Double.NaN : sorted.get(sorted.size() / 2);
+    }
+
+    record Ratio(double median, double lowest, double highest) {
     }
 }
