@@ -116,7 +116,9 @@ final class ChaosCampaign {
             " of the binary protocol");
         final DemoSetup setup = exchange.setUp();
         final RestClient operator = setup.client(DemoSetup.OPERATOR);
-        futures = plan.load().hasPerpetual() ? Optional.of(new ChaosFutures(setup, plan.seed())) : Optional.empty();
+        if (plan.load().hasPerpetual()) {
+            futures = Optional.of(new ChaosFutures(setup, exchange.secondOperator(), plan.seed()));
+        }
         if (plan.anvil() != null) {
             chain = new ChaosChain(plan.anvil(), plan.folder().resolve("log/anvil.log"), operator);
             chain.open(exchange);

@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
@@ -76,6 +77,7 @@ final class ChaosExchange implements AutoCloseable {
     private final Map<String, ChaosProcess> processes = new ConcurrentSkipListMap<>();
     private final ServerBinaries binaries = new ServerBinaries();
     private Users.NewKey custodian;
+    private RestClient secondOperator;
     private Thread supervisor;
     private volatile boolean isSupervised;
 
@@ -169,6 +171,10 @@ final class ChaosExchange implements AutoCloseable {
             final Users users = new Users(Registry.of(members), secrets.masterKeyFile(), Duration.ZERO);
             credentials.put(DemoSetup.OPERATOR,
                 OperatorAccount.credential(OperatorAccount.newKey(users, Users.KeyTerms.ALL)));
+            final UUID secondId = UUID.randomUUID();
+            users.create(secondId, null, null, Users.Role.OPERATOR);
+            final Users.NewKey key = users.apiKeys().createKey(secondId, Users.KeyTerms.ALL, null);
+            secondOperator = RestClient.signed(gatewayUrl("g1"), secondId.toString(), key.apiKey(), key.apiSecret());
             custodian = OperatorAccount.newKey(users, OperatorAccount.CUSTODIAN);
             credentials.put(DemoSetup.FEEDER,
                 OperatorAccount.credential(OperatorAccount.newKey(users, OperatorAccount.FEEDER)));
@@ -176,6 +182,11 @@ final class ChaosExchange implements AutoCloseable {
         final DemoSetup setup = new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials);
         setup.run();
         return setup;
+    }
+
+    /** Another operator, after {@link #setUp}, for the requests that need the consent of two. */
+    RestClient secondOperator() {
+        return secondOperator;
     }
 
     /** A client with the key of the custodian, after {@link #setUp}. */

@@ -30,17 +30,22 @@ final class ChaosFutures {
     private final Map<String, Long> acknowledged = new HashMap<>();
     private final DemoSetup setup;
     private final RestClient operator;
+    private final RestClient secondOperator;
     private final Random random;
     private final CompletableFuture<Void> trading;
     private volatile boolean isRunning = true;
     private long priceTicks = MARKET.startTicks();
     private long paidIn = TRADERS * MARGIN;
 
-    ChaosFutures(final DemoSetup setup, final long seed) throws IOException, InterruptedException {
+    ChaosFutures(final DemoSetup setup, final RestClient secondOperator, final long seed)
+        throws IOException, InterruptedException {
         this.setup = setup;
+        this.secondOperator = secondOperator;
         operator = setup.client(DemoSetup.OPERATOR);
         random = new Random(seed);
-        setup.listPerpetual(Map.of("funding_hours", "1"));
+        final Map<String, String> listing = new HashMap<>(MARKET.definition());
+        listing.put("funding_hours", "1");
+        postWithConsent("/api/v1/admin/perpetuals", listing);
         for (int i = 0; i < TRADERS; i++) {
             final RestClient trader = setup.addTrader("futures-" + i, Long.toString(MARGIN), 20);
             setup.deposit("futures-" + i, MARKET.quote(), "1000000", "reserve-" + i);
@@ -57,7 +62,7 @@ final class ChaosFutures {
 
     List<String> atRest(final Database database, final List<String> notes) {
         trading.join();
-        operator.post("/api/v1/admin/markets/" + MARKET.symbol() + "/state", Map.of("state", "DELISTED")).ok();
+        postWithConsent("/api/v1/admin/markets/" + MARKET.symbol() + "/state", Map.of("state", "DELISTED"));
         final long newest = operator.get("/api/v1/admin/state").ok().json().path("event_sequence").asLong();
         Await.until("the settlement of the perpetual", PATIENCE, () -> database.appliedEventSequence() >= newest &&
             database.number("select count(*) from positions where lots <> 0") == 0);
@@ -80,6 +85,14 @@ final class ChaosFutures {
             order.executedLots() >= lots ? null : lots));
         acknowledged.forEach((id, lots) -> violations.add("I21 order " + id + " with " + lots + " executed lots is lost"));
         return violations;
+    }
+
+    private void postWithConsent(final String path, final Map<String, String> fields) {
+        final Answer proposal = operator.post(path, fields);
+        if (!"APPROVAL_NEEDED".equals(proposal.text("code"))) {
+            throw new IllegalStateException("POST " + path + " did not wait for a second operator: " + proposal);
+        }
+        secondOperator.post(path, fields).ok();
     }
 
     private void trade() {

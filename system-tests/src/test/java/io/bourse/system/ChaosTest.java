@@ -55,6 +55,11 @@ final class ChaosTest {
         check("all-kinds", Seeds.seed(), 12);
     }
 
+    @Test
+    void shouldKeepTheMoneyOfAPerpetual() throws IOException, InterruptedException {
+        check("perpetual", Seeds.seed(), 2, "--perpetual", "--kinds", "kill-leader,kill-in-snapshot");
+    }
+
     /** The other procedures take longer, and {@link ThreeHostsSystemTest} follows their runbooks. */
     @Test
     @Tag("alone")
