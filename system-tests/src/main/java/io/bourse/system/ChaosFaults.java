@@ -27,6 +27,8 @@ final class ChaosFaults {
 
     private static final Runnable NOTHING = () -> { };
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** A snapshot writer starts a JVM and replays the log at a low priority, and may have to wait for the previous one. */
+    private static final Duration SNAPSHOT_PATIENCE = Duration.ofMinutes(3);
     private static final List<Long> PAUSES_MS = List.of(2_000L, 7_000L, 12_000L);
     /** The last value exceeds the timeout of Aeron clients outside the members. */
     private static final List<Long> LONG_PAUSES_MS = List.of(2_000L, 7_000L, 12_000L, 33_000L);
@@ -347,7 +349,7 @@ final class ChaosFaults {
         final String victim = random.nextBoolean() ? leader() : follower();
         final long before = exchange.snapshots(victim).completePosition();
         Await.until("a snapshot", PATIENCE, () -> ClusterNode.snapshot(exchange.memberFolder(leader())));
-        Await.until("the snapshot of " + victim, PATIENCE, () -> exchange.snapshots(victim).completePosition() > before);
+        Await.until("the snapshot of " + victim, SNAPSHOT_PATIENCE, () -> exchange.snapshots(victim).completePosition() > before);
         exchange.process(victim).kill();
         return new Injected(victim + KILLED + " after its snapshot", 0, NOTHING);
     }
