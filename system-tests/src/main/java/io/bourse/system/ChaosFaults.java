@@ -27,8 +27,8 @@ final class ChaosFaults {
 
     private static final Runnable NOTHING = () -> { };
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    /** A snapshot writer starts a JVM and replays the log at a low priority, and may have to wait for the previous one. */
-    private static final Duration SNAPSHOT_PATIENCE = Duration.ofMinutes(3);
+    /** For a member or a snapshot writer, each of which has to start a JVM and replay the log. */
+    private static final Duration REPLAY_PATIENCE = Duration.ofMinutes(3);
     private static final List<Long> PAUSES_MS = List.of(2_000L, 7_000L, 12_000L);
     /** The last value exceeds the timeout of Aeron clients outside the members. */
     private static final List<Long> LONG_PAUSES_MS = List.of(2_000L, 7_000L, 12_000L, 33_000L);
@@ -234,7 +234,7 @@ final class ChaosFaults {
     private Injected breakDisk(final String member) {
         final ChaosProcess process = exchange.process(member);
         restart(process, "LD_PRELOAD", FAULTY_IO, "FIU_CTRL_FIFO", exchange.folder().resolve("fiu").toString());
-        Await.until(member + " to take part", PATIENCE, () -> exchange.ailment().isEmpty());
+        Await.until(member + " to take part", REPLAY_PATIENCE, () -> exchange.ailment().isEmpty());
         final String pid = Long.toString(process.pid());
         for (final String point : List.of("posix/io/rw/pwrite", "posix/io/sync/*")) {
             Shell.run("fiu-ctrl", "-f", exchange.folder().resolve("fiu").toString(), "-c",
@@ -291,7 +291,7 @@ final class ChaosFaults {
         process.environment("FAKETIME_DONT_FAKE_MONOTONIC", "1");
         String text = member + " by " + seconds + " s";
         if (random.nextBoolean()) {
-            Await.until(member + " to take part", PATIENCE, () -> exchange.ailment().isEmpty());
+            Await.until(member + " to take part", REPLAY_PATIENCE, () -> exchange.ailment().isEmpty());
             final String leader = leader();
             exchange.process(leader).kill();
             text += ", then the leader " + leader + KILLED;
@@ -349,7 +349,7 @@ final class ChaosFaults {
         final String victim = random.nextBoolean() ? leader() : follower();
         final long before = exchange.snapshots(victim).completePosition();
         Await.until("a snapshot", PATIENCE, () -> ClusterNode.snapshot(exchange.memberFolder(leader())));
-        Await.until("the snapshot of " + victim, SNAPSHOT_PATIENCE, () -> exchange.snapshots(victim).completePosition() > before);
+        Await.until("the snapshot of " + victim, REPLAY_PATIENCE, () -> exchange.snapshots(victim).completePosition() > before);
         exchange.process(victim).kill();
         return new Injected(victim + KILLED + " after its snapshot", 0, NOTHING);
     }
