@@ -18,6 +18,7 @@ public enum OrderLabel {
 
     private static final OrderLabel[] ALL = values();
 
+    private final String field = name().toLowerCase(Locale.ROOT);
     private final String binanceName;
     private final String binanceLetter;
 
@@ -38,7 +39,7 @@ public enum OrderLabel {
 
     /** Its name in {@code /api/v1}, in FIX and in PostgreSQL. */
     public String field() {
-        return name().toLowerCase(Locale.ROOT);
+        return field;
     }
 
     /** The labels that are not 0, in their order. */
