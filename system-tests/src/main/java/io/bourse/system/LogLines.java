@@ -106,6 +106,8 @@ final class LogLines {
             "service terminate: logPosition|a component of the member has stopped", FaultKind.POWER_LOSS, FaultKind.DISK_FULL,
             FaultKind.DISK_ERROR),
         new Expected("was not written: its writer has ended with exit code 137", FaultKind.KILL_IN_SNAPSHOT),
+        // With libfiu preloaded, a JVM often fails to start a process, even while no fault is enabled.
+        new Expected("was not written: Cannot run program .* error: 16 ", FaultKind.DISK_ERROR),
         // A member whose disk has gone finds no room on it either.
         new Expected("was not written: the disk has no room", FaultKind.DISK_FULL, FaultKind.POWER_LOSS),
         new Expected("low storage threshold=", FaultKind.DISK_FULL),
