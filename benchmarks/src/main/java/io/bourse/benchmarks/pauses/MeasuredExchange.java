@@ -34,11 +34,14 @@ final class MeasuredExchange implements AutoCloseable {
     private final Thread stopAtExit = new Thread(this::stop, "bench-stop");
     private final int httpPort = Ports.freeTcpPort(0);
     private final Path script;
+    private final String preparation;
     private final Path root;
     private final DataFolder folder;
 
-    MeasuredExchange(final Path script) throws IOException {
+    /** @param preparation the shell command that runs before each event, or null */
+    MeasuredExchange(final Path script, final String preparation) throws IOException {
         this.script = script;
+        this.preparation = preparation;
         root = Files.createTempDirectory("bourse-pauses-");
         folder = DataFolder.at(root.resolve("data"));
         Runtime.getRuntime().addShutdownHook(stopAtExit);
@@ -66,6 +69,18 @@ final class MeasuredExchange implements AutoCloseable {
         command.addAll(List.of("bash", script.toString()));
         command.addAll(List.of(words));
         command.add("--data=" + folder.root());
+        execute(String.join(" ", words), command);
+    }
+
+    /** Waits until the next event may begin. */
+    void prepare() {
+        awaitSettled();
+        if (preparation != null) {
+            execute("--prepare", List.of("sh", "-c", preparation));
+        }
+    }
+
+    private void execute(final String name, final List<String> command) {
         final Path log = root.resolve("command.log");
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("BOURSE_SKIP_BUILD", "1");
@@ -74,10 +89,10 @@ final class MeasuredExchange implements AutoCloseable {
             Processes.await(() -> !process.isAlive(), TIMEOUT_MS);
             final int exitCode = process.destroyForcibly().onExit().join().exitValue();
             if (exitCode != 0) {
-                throw new LoadException(String.join(" ", words) + " has failed: " + LogTail.of(log, LAST_LINES));
+                throw new LoadException(name + " has failed: " + LogTail.of(log, LAST_LINES));
             }
         } catch (final IOException e) {
-            throw new LoadException("cannot run " + script + ": " + e.getMessage(), e);
+            throw new LoadException("cannot run " + name + ": " + e.getMessage(), e);
         }
     }
 

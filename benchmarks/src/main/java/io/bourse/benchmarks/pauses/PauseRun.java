@@ -99,7 +99,7 @@ final class PauseRun implements AutoCloseable {
 
     /** Lets an event happen to an exchange that has this many accounts, or that grows to them. */
     Sample measure(final PauseEvent event, final int accounts) throws IOException, InterruptedException {
-        exchange.awaitSettled();
+        exchange.prepare();
         final long termId = exchange.leadershipTermId();
         final long processorNs = exchange.processorTimeNs();
         final long answeredCount = timeline.answeredCount();

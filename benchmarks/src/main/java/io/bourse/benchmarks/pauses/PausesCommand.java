@@ -56,6 +56,10 @@ public final class PausesCommand implements Callable<Integer> {
         description = "The script bourse of another release that is built already, to measure that release instead.")
     private Path script;
 
+    @Option(names = "--prepare", paramLabel = "COMMAND", description = "A shell command that runs before each event and is not "
+        + "measured. For example, it can wait until a periodic job of the machine has ended.")
+    private String preparation;
+
     @Option(names = "--json", description = "Prints one JSON object instead of the table.")
     private boolean isJson;
 
@@ -79,7 +83,7 @@ public final class PausesCommand implements Callable<Integer> {
     }
 
     private PauseReport measure(final Progress progress) throws IOException, InterruptedException {
-        try (MeasuredExchange exchange = new MeasuredExchange(script)) {
+        try (MeasuredExchange exchange = new MeasuredExchange(script, preparation)) {
             progress.step("starting an exchange in " + exchange.folder().root());
             exchange.start();
             try (PauseRun run = new PauseRun(exchange, NEARLY_EMPTY, TimeUnit.SECONDS.toMillis(warmUpSeconds), progress)) {
