@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -32,6 +33,8 @@ class BackupTest {
     private static final int EVENTS_OF_SETUP = 5;
     private static final int EVENTS_PER_DEPOSIT = 3;
     private static final int GARBAGE_LENGTH = 1_024;
+    /** The older of the two kept snapshots then lies in the second segment. */
+    private static final int ROUNDS_TO_PURGE = 4;
 
     @TempDir
     Path folder;
@@ -192,23 +195,27 @@ class BackupTest {
         }
     }
 
-    /** Returns the number of deposits made. */
+    /**
+     * Returns the number of deposits made. Each round waits for its snapshot, because a member skips snapshots while its
+     * writer is busy. It would then rightly keep the first snapshot, and the first segment with it.
+     */
     private int purgedCluster(final TestCluster cluster, final TestGateway gateway) {
         gateway.connectAndLogon();
         gateway.defineAsset(65, 6);
         gateway.createAccount(1);
-        int deposits = 0;
-        while (deposits < 60 && !isPurged(cluster)) {
+        for (int round = 0; round < ROUNDS_TO_PURGE; round++) {
+            final long begin = cluster.node(cluster.awaitLeader()).commitPosition();
             final UnsafeBuffer garbage = new UnsafeBuffer(new byte[GARBAGE_LENGTH]);
             for (int i = 0; i < 2_000; i++) {
                 gateway.offer(garbage, GARBAGE_LENGTH);
             }
             gateway.depositSurely(1, 1);
-            deposits++;
-            cluster.awaitInStep();
+            gateway.awaitWithKeepAlives("a new snapshot of every member", () -> IntStream.range(0, 3)
+                .allMatch(member -> cluster.node(member).snapshotProgress().completePosition() > begin));
         }
-        TestCluster.await("the log to be purged", () -> isPurged(cluster));
-        return deposits;
+        cluster.awaitInStep();
+        gateway.awaitWithKeepAlives("the log to be purged", () -> isPurged(cluster));
+        return ROUNDS_TO_PURGE;
     }
 
     private boolean isPurged(final TestCluster cluster) {
