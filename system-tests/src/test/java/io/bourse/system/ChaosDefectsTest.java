@@ -59,7 +59,7 @@ final class ChaosDefectsTest {
     @Test
     void shouldFindASnapshotWithoutTheSequencesOfGateways() throws IOException, InterruptedException {
         plant("engine", "io/bourse/engine/SessionRecords.java",
-            "visitor.field(\"lastInSequence\", gateways.lastInSequence(i));", "visitor.field(\"lastInSequence\", 0);");
+            "visitor.field(\"lastInSequence\", gateways.lastInSequence(index));", "visitor.field(\"lastInSequence\", 0);");
         assertFound(run("defect-lost-sequence", MEMBERS, "--faults", "6", "--kinds", "kill-after-snapshot"),
             "hash to \\p{XDigit}+ on member");
     }
