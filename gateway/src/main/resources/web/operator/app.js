@@ -69,6 +69,8 @@ async function read() {
     await logOut(say`The page was not used for a while. Log in again.`);
     return;
   }
+  // The address can change before the response arrives, and before the browser reports the change.
+  const { hash } = location;
   const { view, query } = place();
   const { data, error } = await view.read(query).then((answer) => ({ data: answer }), (failure) => ({ error: failure }));
   if (count !== readCount) {
@@ -79,7 +81,7 @@ async function read() {
     return;
   }
   problem = error ? problemOf(error) : null;
-  shown = error ? shown : { hash: location.hash, data, readMs: Date.now() };
+  shown = error ? shown : { hash, data, readMs: Date.now() };
   timer = setTimeout(read, REFRESH_MS);
   draw();
 }

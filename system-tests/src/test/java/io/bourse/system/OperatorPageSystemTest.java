@@ -203,6 +203,15 @@ final class OperatorPageSystemTest {
         assertEquals(new Desk.Money(Desk.number("350"), Desk.number("0")), new Desk(exchange).money(trader, "USDC"));
     }
 
+    /** The address changes at the click, and the browser reports that later. A response can arrive in between. */
+    @Test
+    void shouldNotDrawAViewWithALateResponseOfThePreviousOne() throws IOException {
+        final Page page = OperatorPage.asAdmin(chromium, exchange);
+        assertThat(page.locator(".tiles")).isVisible();
+        page.evaluate("() => { dispatchEvent(new Event('hashchange')); history.pushState(null, '', '#/payments'); }");
+        assertThat(panel(page, "Pending withdrawals")).isVisible();
+    }
+
     @Test
     void shouldReportAccountsThatMostlyTradeWithEachOther() throws IOException {
         final List<RestClient> traders = Stream.of("ann", "ben", "cat").map(name -> exchange.client(signUp(name))).toList();
