@@ -159,6 +159,9 @@ final class MoveSystemTest {
         operator.fill("main", "username", "admin", "password", OperatorPage.password(exchange));
         operator.page.keyboard().press("Enter");
         assertThat(operator.page.locator(".tiles .care h2")).hasText(operator.translated("Proposals"));
+        operator.press("nav", operator.translated("Proposals"));
+        assertThat(operator.page.locator("main")).containsText("Börse GmbH");
+        operator.inspect("operator-proposals");
         operator.press("nav", operator.translated("Assets"));
         operator.press("tr:has-text('EUR')", operator.translated("Bank account"));
         operator.send("account_holder", "Börse GmbH", "account_number", IBAN, "withdrawal_fee", "1");
