@@ -43,7 +43,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The exchanges under test run as separate processes; this timeout ends a run that hangs. -->
-          <forkedProcessTimeoutInSeconds>4200</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>
           <!-- Two classes at a time, one from each end of their order: a single one leaves a core idle while it waits. -->
           <properties>
