@@ -58,25 +58,28 @@ public final class StartCache implements AutoCloseable {
             return () -> { };
         }
         try {
-            return begin(Path.of(file));
+            return begin(Path.of(file), List.of("nice", "-n", "19"));
         } catch (final IOException e) {
             LOGGER.warn("no cache for faster starts: {}", e.toString());
             return () -> { };
         }
     }
 
-    /** Creates a cache for the class path of this process, and waits for it. The file is missing if that fails. */
+    /**
+     * Creates a cache for the class path of this process, and waits for it. The file is missing if that fails. This uses the
+     * usual priority, because at the lowest one the exchange misses its timeouts on a busy machine.
+     */
     public static void make(final Path cache) throws IOException {
-        try (StartCache making = begin(cache)) {
+        try (StartCache making = begin(cache, List.of())) {
             making.finished.join();
         }
     }
 
-    private static StartCache begin(final Path cache) throws IOException {
+    private static StartCache begin(final Path cache, final List<String> commandPrefix) throws IOException {
         final Path unfinished = Path.of(cache + "." + ProcessHandle.current().pid());
         final FileTime begin = FileTime.fromMillis(System.currentTimeMillis());
         final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-cache").resolve("data"));
-        final List<String> command = new ArrayList<>(List.of("nice", "-n", "19"));
+        final List<String> command = new ArrayList<>(commandPrefix);
         command.addAll(JvmCommand.common());
         // Cached adapters are machine code for this processor, and JDK 25 would crash on one that lacks its instructions.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
