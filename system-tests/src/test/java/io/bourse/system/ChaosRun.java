@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** A run of {@code ./bourse chaos --json}: its exit code, report and progress output. */
 record ChaosRun(int exitCode, JsonNode report, String progress) {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
@@ -37,11 +39,12 @@ record ChaosRun(int exitCode, JsonNode report, String progress) {
         QuickStarts.configure(builder.environment());
         QuickStarts.makeCache();
         final Process process = builder.start();
-        final boolean isEnded = process.waitFor(minutesLimit, TimeUnit.MINUTES);
-        if (!isEnded) {
+        try {
+            final boolean isEnded = process.waitFor(minutesLimit, TimeUnit.MINUTES);
+            assertTrue(isEnded, () -> command + " did not end within " + minutesLimit + " minutes; see " + progress);
+        } finally {
             // The namespaces and all processes in them end with this process.
             process.destroyForcibly();
-            throw new AssertionError(command + " did not end within " + minutesLimit + " minutes; see " + progress);
         }
         final String said = Files.readString(output, StandardCharsets.UTF_8);
         if (said.startsWith("SKIPPED")) {

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,6 +63,7 @@ final class ChaosTest {
 
     /** The other procedures take longer, and {@link ThreeHostsSystemTest} follows their runbooks. */
     @Test
+    @ResourceLock(Hosts.MACHINE)
     @Tag("alone")
     void shouldRecoverAnAgedExchangeSeveralTimes() throws IOException, InterruptedException {
         final ChaosRun run = ChaosRun.of("recovery", 14, "--seed", Long.toString(Seeds.seed()), "--procedures", "8", "--kinds",
