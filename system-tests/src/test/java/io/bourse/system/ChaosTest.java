@@ -63,11 +63,12 @@ final class ChaosTest {
 
     /** The other procedures take longer, and {@link ThreeHostsSystemTest} follows their runbooks. */
     @Test
+    @Timeout(value = Hosts.MINUTES_MAX + 3, unit = TimeUnit.MINUTES)
     @ResourceLock(Hosts.MACHINE)
     @Tag("alone")
     void shouldRecoverAnAgedExchangeSeveralTimes() throws IOException, InterruptedException {
-        final ChaosRun run = ChaosRun.of("recovery", 14, "--seed", Long.toString(Seeds.seed()), "--procedures", "8", "--kinds",
-            "backup,repair-store,restore-to-time,rotate-key,standby-away,promote");
+        final ChaosRun run = ChaosRun.of("recovery", Hosts.MINUTES_MAX, "--seed", Long.toString(Seeds.seed()),
+            "--procedures", "8", "--kinds", "backup,repair-store,restore-to-time,rotate-key,standby-away,promote");
         assertEquals(List.of(), run.violations(), run::progress);
         assertEquals(8, run.report().path("procedureCount").asInt());
     }
