@@ -137,13 +137,10 @@ public final class LiquidityBot implements AutoCloseable {
             // A 404 means that the quote has been filled in the meantime.
             certain(market, maker.delete("/api/v1/order?order_id=" + quote.orderId()));
         }
+        tightenSpread(market, middleTicks);
         quote(market, middleTicks, market.isBidNext);
         market.isBidNext ^= true;
         fillUp(market, middleTicks);
-        if (perpetuals.contains(market)) {
-            quoteAt(market, middleTicks - random.nextLong(1, HALF_SPREAD_TICKS_MAX), true);
-            quoteAt(market, middleTicks + random.nextLong(1, HALF_SPREAD_TICKS_MAX), false);
-        }
         // The first step gives each market a last price.
         if (stepCount <= markets.size() || random.nextInt(TRADES_OUT_OF) == 0) {
             trade(market, middleTicks);
@@ -170,6 +167,16 @@ public final class LiquidityBot implements AutoCloseable {
             quote(market, middleTicks, true);
             quote(market, middleTicks, false);
         }
+        tightenSpread(market, middleTicks);
+    }
+
+    /** The best quotes of a perpetual are larger than any trade of the bot, which would otherwise open the spread again. */
+    private void tightenSpread(final Market market, final long middleTicks) throws IOException {
+        if (perpetuals.contains(market)) {
+            final int lotsMin = market.tradeLotsMax() + 1;
+            quoteAt(market, middleTicks - random.nextLong(1, HALF_SPREAD_TICKS_MAX), true, lotsMin);
+            quoteAt(market, middleTicks + random.nextLong(1, HALF_SPREAD_TICKS_MAX), false, lotsMin);
+        }
     }
 
     private void cancelAll(final Market market) throws IOException {
@@ -185,12 +192,12 @@ public final class LiquidityBot implements AutoCloseable {
     private void quote(final Market market, final long middleTicks, final boolean isBid) throws IOException {
         final long gapTicks = Math.max(1, market.definition.startTicks() / LEVEL_GAP_DIVISOR);
         final long distanceTicks = gapTicks * (1 + random.nextInt(LEVELS)) + random.nextLong(gapTicks);
-        quoteAt(market, isBid ? middleTicks - distanceTicks : middleTicks + distanceTicks, isBid);
+        quoteAt(market, isBid ? middleTicks - distanceTicks : middleTicks + distanceTicks, isBid, 1);
     }
 
-    private void quoteAt(final Market market, final long priceTicks, final boolean isBid) throws IOException {
+    private void quoteAt(final Market market, final long priceTicks, final boolean isBid, final int lotsMin) throws IOException {
         final Answer answer = certain(market, order(maker, market.definition, isBid, priceTicks,
-            1 + random.nextInt(market.definition.quantityLotsMax()), "GTC"));
+            random.nextInt(lotsMin, market.definition.quantityLotsMax() + 1), "GTC"));
         final JsonNode orderId = answer.json().path("order_id");
         if (answer.isOk() && !orderId.isMissingNode()) {
             market.quotes.add(new QuoteBoard.Quote(orderId.asText(), isBid, priceTicks));
@@ -200,7 +207,7 @@ public final class LiquidityBot implements AutoCloseable {
     private void trade(final Market market, final long middleTicks) throws IOException {
         final boolean isBuy = random.nextBoolean();
         final long reachTicks = market.definition.startTicks() / LEVEL_GAP_DIVISOR * LEVELS;
-        final int quantityLots = 1 + random.nextInt(Math.max(1, market.definition.quantityLotsMax() / 2));
+        final int quantityLots = 1 + random.nextInt(market.tradeLotsMax());
         certain(market, order(taker, market.definition, isBuy, isBuy ? middleTicks + reachTicks : middleTicks - reachTicks,
             quantityLots, "IOC"));
     }
@@ -266,6 +273,10 @@ public final class LiquidityBot implements AutoCloseable {
             this.definition = definition;
             this.walk = new RandomWalk(random, definition.startTicks(), definition.startTicks() / REACH_DIVISOR,
                 Math.max(1, definition.startTicks() / LEVEL_GAP_DIVISOR));
+        }
+
+        private int tradeLotsMax() {
+            return Math.max(1, definition.quantityLotsMax() / 2);
         }
     }
 }
