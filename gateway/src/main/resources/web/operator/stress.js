@@ -1,9 +1,10 @@
 // The stress test of the perpetuals, as a table for one move of the prices and as charts for the moves up to its size.
 
+import { balance } from '../assets.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
 import { quoteOf } from '../margin.js';
-import { sumOf } from '../numbers.js';
+import { shortened, sumOf } from '../numbers.js';
 import { decimal } from './actions.js';
 import { barChart } from './charts.js';
 import { buttons } from './confirmation.js';
@@ -13,6 +14,7 @@ import { say } from './say.js';
 /** @typedef {import('./panel.js').Row} Row */
 
 const SHARES_OF_MOVE = [-1, -0.75, -0.5, -0.25, 0, 0.25, 0.5, 0.75, 1];
+const LOSS_DECIMALS = 2;
 
 /** @type {{rows: Row[], steps: Row[]}} The last result. Each step reads all positions, so a refresh does not repeat it. */
 let result = { rows: [], steps: [] };
@@ -31,16 +33,21 @@ const action = { label: say`Stress test`, scope: 'READ', isHarmless: true, field
     return result;
   } };
 
+const wholeLoss = (/** @type {Row} */ step) => shortened(sumOf([step.fund_loss, step.uncovered_loss]), LOSS_DECIMALS);
+
+/** @type {(name: string) => (row: Row) => unknown} */
+const loss = (name) => Object.assign((/** @type {Row} */ row) => balance(row[name], quoteOf(row)), { kind: 'right' });
+
 /** A bar is red if the fund cannot cover the loss. @param {Row} row */
 function charts(row) {
   const bars = (/** @type {(step: Row) => string} */ valueOf) => result.steps.filter((step) => step.market === row.market)
     .map((step) => ({ label: `${number(step.move, 1)} %`, value: valueOf(step), isLoss: step.uncovered_loss > 0 }));
   return html`<div class="charts">${barChart(say`${row.market}: liquidated positions`, bars((step) => step.liquidated_count), '')}
-    ${barChart(say`${row.market}: loss, red if it exceeds the fund`, bars((step) => sumOf([step.fund_loss, step.uncovered_loss])), quoteOf(row))}</div>`;
+    ${barChart(say`${row.market}: loss, red if it exceeds the fund`, bars(wholeLoss), quoteOf(row))}</div>`;
 }
 
 export const stressPanels = (/** @type {boolean} */ hasMarkets) => [
   panel(say`Stress test`, result.rows, { Market: (row) => row.market, 'Mark price': amount('mark_price'),
     'Price after the move': amount('stressed_price'), Liquidated: amount('liquidated_count'), Bankrupt: amount('bankrupt_count'),
-    'Loss of the fund': amount('fund_loss'), 'Uncovered loss': amount('uncovered_loss') }, buttons(hasMarkets && action)),
+    'Loss of the fund': loss('fund_loss'), 'Uncovered loss': loss('uncovered_loss') }, buttons(hasMarkets && action)),
   result.rows.map(charts)];
