@@ -36,6 +36,7 @@ public final class Fuzzer {
         final String instrumented = "io.bourse.gateway.**:io.bourse.client.**:io.netty.handler.codec.http.**";
         final Process jazzer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "@" + Path.of("../jvm.options").toAbsolutePath(), "-ea", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+            "-XX:MaxDirectMemorySize=1g",
             "-cp", System.getProperty("java.class.path"), "com.code_intelligence.jazzer.Jazzer",
             "--target_class=" + target.getName(), "--instrumentation_includes=" + instrumented,
             "--custom_hook_includes=" + instrumented,
@@ -43,6 +44,8 @@ public final class Fuzzer {
             "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer",
             // libFuzzer reads 32 bits, and takes 0 as the request to choose a seed itself.
             "-seed=" + (1 + Math.floorMod(Seeds.seed(), Integer.MAX_VALUE)),
+            // On Linux, libFuzzer would count the peak memory of the JVM that has started it. The options above limit memory.
+            "-rss_limit_mb=0",
             "-max_total_time=" + seconds, "-max_len=2048", corpus.toString())
             .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
