@@ -96,6 +96,7 @@ final class ChaosCampaign {
             end();
         } catch (final IOException | InterruptedException | RuntimeException | AssertionError ex) {
             violate("the run was aborted: " + ex + cause(ex));
+            explainAbort();
         } finally {
             isWatchingLeader = false;
             watches.forEach(MarketWatch::stop);
@@ -105,6 +106,13 @@ final class ChaosCampaign {
         final ChaosReport report = report();
         write(report);
         return report;
+    }
+
+    /** A wait often ends in vain because a process has refused to go on, and has said why in its log. */
+    private void explainAbort() {
+        if (Files.isDirectory(plan.folder().resolve("log"))) {
+            unexpectedLogLines(plan.kinds().toArray(FaultKind[]::new)).forEach(this::violate);
+        }
     }
 
     private void begin() throws IOException, InterruptedException {
