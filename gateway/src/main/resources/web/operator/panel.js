@@ -39,8 +39,9 @@ export const panel = (title, rows, columns, tools = nothing, key = undefined) =>
 export const amount = (name, unit) => Object.assign(
   (/** @type {Row} */ row) => `${exact(row[name], row[unit ?? 'asset'])} ${unit ? row[unit] : ''}`.trim(), { kind: 'right' });
 
-/** @type {(name: string) => (row: Row) => unknown} A column with a sum in the row's asset, which has the usual decimals. */
-export const holding = (name) => Object.assign((/** @type {Row} */ row) => row[name] && balance(row[name], row.asset), { kind: 'right' });
+/** @type {(name: string, assetOf?: (row: Row) => string) => (row: Row) => unknown} A column with a sum, which has the usual decimals. */
+export const holding = (name, assetOf = (row) => row.asset) => Object.assign(
+  (/** @type {Row} */ row) => row[name] && balance(row[name], assetOf(row)), { kind: 'right' });
 
 export const assetCell = (/** @type {Row} */ row) => assetLabel(row.asset);
 

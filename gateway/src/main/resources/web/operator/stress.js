@@ -1,6 +1,5 @@
 // The stress test of the perpetuals, as a table for one move of the prices and as charts for the moves up to its size.
 
-import { balance } from '../assets.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
 import { quoteOf } from '../margin.js';
@@ -8,7 +7,7 @@ import { shortened, sumOf } from '../numbers.js';
 import { decimal } from './actions.js';
 import { barChart } from './charts.js';
 import { buttons } from './confirmation.js';
-import { amount, get, panel } from './panel.js';
+import { amount, get, holding, panel } from './panel.js';
 import { say } from './say.js';
 
 /** @typedef {import('./panel.js').Row} Row */
@@ -35,9 +34,6 @@ const action = { label: say`Stress test`, scope: 'READ', isHarmless: true, field
 
 const wholeLoss = (/** @type {Row} */ step) => shortened(sumOf([step.fund_loss, step.uncovered_loss]), LOSS_DECIMALS);
 
-/** @type {(name: string) => (row: Row) => unknown} */
-const loss = (name) => Object.assign((/** @type {Row} */ row) => balance(row[name], quoteOf(row)), { kind: 'right' });
-
 /** A bar is red if the fund cannot cover the loss. @param {Row} row */
 function charts(row) {
   const bars = (/** @type {(step: Row) => string} */ valueOf) => result.steps.filter((step) => step.market === row.market)
@@ -49,5 +45,6 @@ function charts(row) {
 export const stressPanels = (/** @type {boolean} */ hasMarkets) => [
   panel(say`Stress test`, result.rows, { Market: (row) => row.market, 'Mark price': amount('mark_price'),
     'Price after the move': amount('stressed_price'), Liquidated: amount('liquidated_count'), Bankrupt: amount('bankrupt_count'),
-    'Loss of the fund': loss('fund_loss'), 'Uncovered loss': loss('uncovered_loss') }, buttons(hasMarkets && action)),
+    'Loss of the fund': holding('fund_loss', quoteOf), 'Uncovered loss': holding('uncovered_loss', quoteOf) },
+  buttons(hasMarkets && action)),
   result.rows.map(charts)];
