@@ -33,6 +33,7 @@ import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.util.Collections;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -244,8 +245,9 @@ final class MemberContexts implements AutoCloseable {
             .aeron(Aeron.connect(client(driver).useConductorAgentInvoker(false).clientLock(new ReentrantLock())))
             .ownsAeronClient(true)
             .idleStrategy(driver.idleStrategy()));
+        final int membersOnHost = Collections.frequency(endpoints.hosts(), endpoints.host(options.memberId()));
         return new BackgroundSnapshots(name, folder.path(), (long) RESERVED_SEGMENTS * members.housekeeping().segmentLength(),
-            registry, deferred, newClient, isFollowing);
+            membersOnHost, registry, deferred, newClient, isFollowing);
     }
 
     /** Name of the member. */

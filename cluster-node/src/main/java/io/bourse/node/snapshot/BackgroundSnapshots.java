@@ -36,6 +36,7 @@ public final class BackgroundSnapshots implements AutoCloseable {
     private final String name;
     private final Path folder;
     private final long reservedLength;
+    private final int membersOnHost;
     private final SnapshotRegistry registry;
     private final DeferredSnapshots deferred;
     private final Supplier<AeronArchive> newArchiveClient;
@@ -47,14 +48,16 @@ public final class BackgroundSnapshots implements AutoCloseable {
 
     /**
      * @param reservedLength the bytes of the disk that a snapshot leaves to the log and the events
+     * @param membersOnHost  the number of members that run on this host, including this one
      * @param isFollowing    false while the member replays its log, which may hold a newer request
      */
     public BackgroundSnapshots(
-        final String name, final Path folder, final long reservedLength, final SnapshotRegistry registry,
+        final String name, final Path folder, final long reservedLength, final int membersOnHost, final SnapshotRegistry registry,
         final DeferredSnapshots deferred, final Supplier<AeronArchive> newArchiveClient, final BooleanSupplier isFollowing) {
         this.name = name;
         this.folder = folder;
         this.reservedLength = reservedLength;
+        this.membersOnHost = membersOnHost;
         this.registry = registry;
         this.deferred = deferred;
         this.newArchiveClient = newArchiveClient;
@@ -117,7 +120,8 @@ public final class BackgroundSnapshots implements AutoCloseable {
             DirectBuffer message = writer.next();
             try (AeronArchive archive = newArchiveClient.get()) {
                 removeLeftovers(archive, placeholder);
-                try (SnapshotRecorder recorder = new SnapshotRecorder(archive, this::hasRoom)) {
+                final WritePace pace = new WritePace(membersOnHost, System::nanoTime);
+                try (SnapshotRecorder recorder = new SnapshotRecorder(archive, pace, this::hasRoom)) {
                     DirectBuffer last = message;
                     while (message != null) {
                         recorder.append(message);

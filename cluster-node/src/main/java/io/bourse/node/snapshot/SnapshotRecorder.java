@@ -28,6 +28,7 @@ final class SnapshotRecorder implements AutoCloseable {
     private final AeronArchive archive;
     private final CountersReader counters;
     private final ExclusivePublication publication;
+    private final WritePace pace;
     private final BooleanSupplier hasRoom;
     private final int counterId;
     private final long recordingId;
@@ -41,8 +42,9 @@ final class SnapshotRecorder implements AutoCloseable {
         }
     }
 
-    SnapshotRecorder(final AeronArchive archive, final BooleanSupplier hasRoom) throws IOException {
+    SnapshotRecorder(final AeronArchive archive, final WritePace pace, final BooleanSupplier hasRoom) throws IOException {
         this.archive = archive;
+        this.pace = pace;
         this.hasRoom = hasRoom;
         requireRoom();
         counters = archive.context().aeron().countersReader();
@@ -58,7 +60,9 @@ final class SnapshotRecorder implements AutoCloseable {
         if (publication.position() - recordedPosition >= PORTION_LENGTH) {
             final long beginNs = System.nanoTime();
             awaitRecorded();
-            LockSupport.parkNanos(Math.min(System.nanoTime() - beginNs, REST_NS_MAX));
+            final long slowDiskRestNs = Math.min(System.nanoTime() - beginNs, REST_NS_MAX);
+            final long pacedRestNs = pace.onWritten(recordedPosition);
+            LockSupport.parkNanos(Math.max(slowDiskRestNs, pacedRestNs));
             requireRoom();
         }
     }
