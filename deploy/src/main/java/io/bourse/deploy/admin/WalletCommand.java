@@ -28,13 +28,14 @@ import java.util.concurrent.Callable;
 /** {@code ./bourse wallet}. */
 @CommandLine.Command(name = "wallet", mixinStandardHelpOptions = true,
     description = "Makes the keys of the wallet, shows its state and gives it instructions (docs/operate/wallet.md).",
-    footer = {"%ninit                 Creates keys, and shows their recovery phrase once.",
-        "restore              Creates keys from a recovery phrase on standard input.",
-        "status               Shows each network's problems and why withdrawals wait.",
-        "pause NETWORK        Stops the network's credits and payments.",
-        "resume NETWORK       Ends that pause.",
-        "rescan NETWORK       Reads blocks again, and credits what was missed.",
-        "pass NETWORK BLOCK   Does without the trace of one block.",
+    footer = {"%n  init                 Creates keys, and shows their recovery phrase once.",
+        "  restore              Creates keys from a recovery phrase on standard input.",
+        "  status               Shows each network's problems and why withdrawals wait.",
+        "  pause NETWORK        Stops the network's credits and payments.",
+        "  resume NETWORK       Ends that pause.",
+        "  rescan NETWORK       Reads blocks again, and credits what was missed.",
+        "  pass NETWORK BLOCK   Stops trying to trace a block. Ether that contracts",
+        "                       sent in that block is then not credited.",
         "%nThe exit code of status is 1 unless every network is open without a problem, or paused."})
 public final class WalletCommand implements Callable<Integer> {
     private static final int INPUT_LENGTH_MAX = 4_096;

@@ -69,7 +69,7 @@ final class CommandPages {
         final List<List<String>> rows = spec.args().stream().filter(CommandPages::isShown)
             .map(argument -> List.of(name(argument), description(argument))).toList();
         page.paragraph(withExamples(spec.usageMessage().description())).table(rows, "Argument", "Description")
-            .paragraph(text(spec.usageMessage().footer()));
+            .paragraph(withExamples(spec.usageMessage().footer()));
     }
 
     private static boolean isShown(final ArgSpec argument) {
@@ -93,7 +93,7 @@ final class CommandPages {
             withDefault.replace("Default: " + System.getProperty("java.io.tmpdir"), "Default: TEMP");
     }
 
-    /** Indented lines of a description are example commands. */
+    /** Indented lines of a description or footer are example commands. */
     private static String withExamples(final String[] lines) {
         return (String.join("\n", lines).replace("%n", "\n") + "\n").replaceAll("(?m)(^  .*\n)+", "\n```\n$0```\n\n")
             .replaceAll("(?m)^  ", "").replace("<", "&lt;");
