@@ -32,6 +32,7 @@ final class SimulationTest {
     private static final int WALLET_FAULTS = 40;
     private static final long EVM_SEED = 6;
     private static final long BITCOIN_SEED = 2;
+    private static final long LATE_POSITIONS_SEED = 220_711_642_604_069L;
     private static final Simulator SIMULATOR = Simulator.load(Subject.PROTOCOLS, Map.of());
 
     @Test
@@ -45,6 +46,13 @@ final class SimulationTest {
             assertTrue(run.counts().get("report FILL") > FAULTS, () -> "the clients hardly traded: " + run.counts());
         }
         Figures.note("simulation: " + campaign.text().lines().findFirst().orElseThrow());
+    }
+
+    /** In this run, a FIX client trades while the response to its RequestForPositions is on its way. */
+    @Test
+    @Tag("slow")
+    void shouldLeaveAClientWithItsNewestPosition() {
+        assertEquals(List.of(), SIMULATOR.run(LATE_POSITIONS_SEED, FAULTS, null).violations());
     }
 
     @Test

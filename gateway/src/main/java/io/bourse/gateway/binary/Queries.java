@@ -5,6 +5,7 @@ import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.gateway.core.Futures;
 import io.bourse.gateway.session.ClientConnection;
+import io.bourse.gateway.session.PositionUpdates;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.gateway.session.Subscriptions;
 import io.bourse.schema.ResultCode;
@@ -26,6 +27,7 @@ final class Queries {
     private final RequestGate gate;
     private final AnswerPublisher answers;
     private final FuturesPublisher futures;
+    private final PositionUpdates positionUpdates;
     private final Subscriptions subscriptions;
     private boolean isQuerying;
     private boolean wantsInstruments;
@@ -42,6 +44,7 @@ final class Queries {
         this.gate = gate;
         this.answers = answers;
         futures = new FuturesPublisher(answers);
+        positionUpdates = new PositionUpdates(futures::update);
     }
 
     /** Whether the client has asked for the instruments of this one's kind, and so gets their changes. */
@@ -52,7 +55,7 @@ final class Queries {
 
     void onFuturesEntry(final FuturesEntry entry) {
         if (wantsPositions) {
-            futures.update(entry);
+            positionUpdates.add(entry);
         }
     }
 
@@ -71,6 +74,7 @@ final class Queries {
 
     private void answerPositions(final long queryId) {
         wantsPositions = true;
+        positionUpdates.hold();
         Futures.account(server.requests(), server.catalogue(), connection.accountId(), false)
             .whenCompleteAsync((account, failure) -> {
             if (failure != null) {
@@ -218,5 +222,6 @@ final class Queries {
     private void endQuery(final long queryId, final long newestReport, final int count, final int code) {
         isQuerying = false;
         answers.queryDone(queryId, newestReport, count, code);
+        positionUpdates.release();
     }
 }

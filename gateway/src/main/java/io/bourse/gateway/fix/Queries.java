@@ -14,6 +14,7 @@ import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.ServerCode;
+import io.bourse.gateway.session.PositionUpdates;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.History.OwnTradeRow;
 import io.bourse.persistence.query.History.OwnTradesQuery;
@@ -78,6 +79,7 @@ final class Queries {
     private final RequestFields fields;
     private final MarketData marketData;
     private final FuturesQueries futures;
+    private final PositionUpdates positionUpdates;
     private final long accountId;
     /** The request whose answer is being sent; null for none. */
     private Message answered;
@@ -96,6 +98,7 @@ final class Queries {
         this.accountId = accountId;
         this.marketData = marketData;
         futures = new FuturesQueries(session, cluster, catalogue, accountId);
+        positionUpdates = new PositionUpdates(futures::onEntry);
         fields = new RequestFields(catalogue);
     }
 
@@ -140,6 +143,9 @@ final class Queries {
         if (answered != null) {
             throw ServerCode.BUSY.error("The answer to an earlier request is not complete yet.");
         }
+        if (MsgType.REQUEST_FOR_POSITIONS.equals(Answers.type(request))) {
+            positionUpdates.hold();
+        }
         answered = request;
         nextPage = firstPage;
         send();
@@ -152,6 +158,7 @@ final class Queries {
         } else {
             session.send(QueryAnswers.refusal(answered, RequestErrors.of(failure)));
         }
+        positionUpdates.release();
         answered = nextPage == null ? null : answered;
         send();
     }
@@ -176,7 +183,7 @@ final class Queries {
     }
 
     void onFuturesEntry(final FuturesEntry entry) {
-        futures.onEntry(entry);
+        positionUpdates.add(entry);
     }
 
     /** A slow client misses a mark, which the next one replaces. */
