@@ -36,6 +36,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** What a desk needs of FIX beside orders. QuickFIX/J validates every message against the standard dictionary. */
 @Timeout(120)
 class FixDeskTest {
+    private static final long READING_PAUSE_MS = 500;
+
     private static TestExchange exchange;
     private static Gateway gateway;
     private static FixClient shared;
@@ -179,6 +181,27 @@ class FixDeskTest {
             desk.await("35=AQ 568=day 750=1 748=600");
             desk.send("AD", "568=past 569=1 75=20200101 75=20200102");
             desk.await("35=AQ 568=past 750=1 748=0");
+        }
+    }
+
+    /** The long id of the request makes the response so large that the gateway has to wait for the client in the middle of it. */
+    @Test
+    void shouldNotReportAnOrderAsOpenAfterItsCancel() throws Exception {
+        final RestClient user = exchange.trader("DESK", "QUO");
+        try (RawFixClient slow = new RawFixClient(gateway.fixPort(), user, 1)) {
+            slow.logOn("141=Y");
+            for (int i = 1; i <= 600; i++) {
+                slow.send("D", "11=o-" + i + " 55=DESK_QUO 54=2 38=1 40=2 44=50");
+                slow.await("150=0 11=o-" + i);
+            }
+            slow.send("AF", "585=7 584=" + "x".repeat(15_000));
+            slow.await("150=I");
+            Thread.sleep(READING_PAUSE_MS);
+            ok(user.delete("/api/v1/orders"));
+            Thread.sleep(READING_PAUSE_MS);
+
+            slow.await("150=4 11=o-600");
+            assertEquals("4", text(slow.await("150=I 912=Y"), 39));
         }
     }
 

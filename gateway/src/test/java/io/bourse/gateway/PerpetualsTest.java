@@ -6,6 +6,7 @@ import io.bourse.client.trading.Query;
 import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.FuturesStream;
 import io.bourse.gateway.testing.PolledClient;
+import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.users.Users;
@@ -221,6 +222,19 @@ final class PerpetualsTest {
             ok(order(maker, "side=BUY&price=985&quantity=4"));
             moveIndex(989);
             fix.await("11=c 39=2 32=4 31=985");
+        }
+    }
+
+    @Test
+    void shouldKeepTheSubscriptionToPositionsIfItsEndIsRejected() throws Exception {
+        final String others = " 724=0 1=own 581=1 715=20270101 60=20270101-00:00:00";
+        try (RawFixClient fix = new RawFixClient(gateway.fixPort(), user, 1)) {
+            fix.logOn("141=Y");
+            fix.sendTogether("AN", "710=begin 263=1" + others, "710=end 263=2" + others);
+            assertTrue(FixClient.text(fix.await("35=j 372=AN"), 58).startsWith("BUSY"));
+            fix.await("710=begin 727=0");
+            ok(order(user, "side=BUY&price=1000&quantity=4"));
+            fix.await("710=begin 58=TRADE");
         }
     }
 

@@ -106,8 +106,8 @@ public final class FixServer implements AutoCloseable {
         return new Orders(cluster, catalogue, storedOrders, workers, accountId, executor);
     }
 
-    Queries newQueries(final FixSession session, final long accountId, final MarketData subscriptions) {
-        return new Queries(session, cluster, catalogue, history, workers, readYourWrites, accountId, subscriptions);
+    Queries newQueries(final FixSession session, final long accountId, final MarketData subscriptions, final Orders orders) {
+        return new Queries(session, cluster, catalogue, history, workers, readYourWrites, accountId, subscriptions, orders);
     }
 
     int requestsPerSecond() {

@@ -98,7 +98,7 @@ final class FixSession extends ApplicationAdapter {
         final OrderPublisher publisher = new OrderPublisher(server.cluster(), server.transfers(), accountId, logon.sessionId());
         skipWhileConnected = number -> server.clients().skipWhileConnected(connection, number);
         final Orders orders = server.newOrders(accountId, context.executor());
-        queries = server.newQueries(this, accountId, new MarketData(this, server, connection));
+        queries = server.newQueries(this, accountId, new MarketData(this, server, connection), orders);
         final SlowAnswers slowAnswers = new SlowAnswers(this);
         requests = new Requests(this, publisher, orders, queries, slowAnswers, server.catalogue(), lastRequest,
             isAnew ? logon.msgSeqNum() : expected - 1);

@@ -159,6 +159,12 @@ final class Orders {
         return known.getOrDefault(id, ended.get(id));
     }
 
+    /** An order that was read from the engine, or its later state if that has been reported since. */
+    FixOrder newest(final FixOrder read) {
+        final FixOrder reported = reported(read.orderId, "");
+        return reported != null && reported.state.isNewerThan(read.state) ? reported : read;
+    }
+
     /** Whether it is worth waiting for {@link #findForReject}. */
     boolean mayFind(final long orderId, final String clientOrderId) {
         final boolean wasRejected = orderId == 0 && rejected.contains(clientOrderId);

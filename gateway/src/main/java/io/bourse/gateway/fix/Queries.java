@@ -60,8 +60,16 @@ final class Queries {
     private static final int SECURITIES_OF_MESSAGE = 100;
     private static final int TRADES_OF_PAGE = 500;
 
-    /** A part of an answer. {@code next} reads the one after it; null after the last. */
-    private record Page(List<Message> messages, Callable<Page> next) {
+    /**
+     * A part of an answer.
+     *
+     * @param messages runs on the event loop, just before they are sent
+     * @param next     reads the part after this one; null after the last
+     */
+    private record Page(Supplier<List<Message>> messages, Callable<Page> next) {
+        Page(final List<Message> messages, final Callable<Page> next) {
+            this(() -> messages, next);
+        }
     }
 
     /** The criteria of a TradeCaptureReportRequest. */
@@ -78,6 +86,7 @@ final class Queries {
     private final ReadYourWrites readYourWrites;
     private final RequestFields fields;
     private final MarketData marketData;
+    private final Orders orders;
     private final FuturesQueries futures;
     private final PositionUpdates positionUpdates;
     private final long accountId;
@@ -88,7 +97,8 @@ final class Queries {
 
     Queries(
         final FixSession session, final ClusterRequests cluster, final Catalogue catalogue, final History history,
-        final Workers workers, final ReadYourWrites readYourWrites, final long accountId, final MarketData marketData) {
+        final Workers workers, final ReadYourWrites readYourWrites, final long accountId, final MarketData marketData,
+        final Orders orders) {
         this.session = session;
         this.cluster = cluster;
         this.catalogue = catalogue;
@@ -97,6 +107,7 @@ final class Queries {
         this.readYourWrites = readYourWrites;
         this.accountId = accountId;
         this.marketData = marketData;
+        this.orders = orders;
         futures = new FuturesQueries(session, cluster, catalogue, accountId);
         positionUpdates = new PositionUpdates(futures::onEntry);
         fields = new RequestFields(catalogue);
@@ -115,7 +126,7 @@ final class Queries {
             case MsgType.SECURITY_STATUS_REQUEST -> securityStatus(request);
             case MsgType.SECURITY_LIST_REQUEST -> begin(request, securityList(request));
             case MsgType.ORDER_MASS_STATUS_REQUEST -> begin(request, massStatus(request));
-            case MsgType.REQUEST_FOR_POSITIONS -> begin(request, onePage(futures.positions(request)));
+            case MsgType.REQUEST_FOR_POSITIONS -> positions(request);
             case MsgType.COLLATERAL_INQUIRY -> begin(request, onePage(futures.wallets(request)));
             default -> begin(request, tradeCapture(request));
         }
@@ -139,13 +150,22 @@ final class Queries {
         marketData.close();
     }
 
-    private void begin(final Message request, final Callable<Page> firstPage) {
+    private void requireIdle() {
         if (answered != null) {
             throw ServerCode.BUSY.error("The answer to an earlier request is not complete yet.");
         }
-        if (MsgType.REQUEST_FOR_POSITIONS.equals(Answers.type(request))) {
-            positionUpdates.hold();
-        }
+    }
+
+    /** A request that is rejected as busy must not change the subscription. */
+    private void positions(final Message request) {
+        requireIdle();
+        final Callable<Page> page = onePage(futures.positions(request));
+        positionUpdates.hold();
+        begin(request, page);
+    }
+
+    private void begin(final Message request, final Callable<Page> firstPage) {
+        requireIdle();
         answered = request;
         nextPage = firstPage;
         send();
@@ -153,7 +173,7 @@ final class Queries {
 
     private void onPage(final Page page, final Throwable failure) {
         if (failure == null) {
-            page.messages.forEach(session::send);
+            page.messages.get().forEach(session::send);
             nextPage = page.next;
         } else {
             session.send(QueryAnswers.refusal(answered, RequestErrors.of(failure)));
@@ -237,23 +257,33 @@ final class Queries {
 
     /** The last report is marked, so each page holds one back. {@code held} is that of the page before, or null. */
     private Page openOrders(
-        final Message request, final int instrumentId, final Side side, final long afterOrderId, final Message held) {
+        final Message request, final int instrumentId, final Side side, final long afterOrderId, final FixOrder held) {
         final OrderPage page = cluster.openOrders(accountId, instrumentId, afterOrderId).join();
         RequestErrors.requireOk(page.code());
-        final List<Message> reports = new ArrayList<>(held == null ? List.of() : List.of(held));
+        final List<FixOrder> open = new ArrayList<>(held == null ? List.of() : List.of(held));
         for (final OpenOrder order : page.orders()) {
             if (side == null || side == order.side()) {
-                reports.add(QueryAnswers.massStatus(request,
-                    new FixOrder(OrderState.of(order, 0), catalogue.requiredInstrument(order.instrumentId()))));
+                open.add(
+                    new FixOrder(OrderState.of(order, page.reportNumber()), catalogue.requiredInstrument(order.instrumentId())));
             }
         }
-        final Message last = reports.isEmpty() ? null : reports.removeLast();
-        if (page.more()) {
-            return new Page(reports, () -> openOrders(request, instrumentId, side, page.orders().getLast().orderId(), last));
+        if (!page.more()) {
+            return new Page(() -> lastStatuses(request, open), null);
         }
-        reports.add(last == null ? QueryAnswers.noOrders(request) : last);
+        final FixOrder last = open.isEmpty() ? null : open.removeLast();
+        return new Page(() -> statuses(request, open),
+            () -> openOrders(request, instrumentId, side, page.orders().getLast().orderId(), last));
+    }
+
+    /** Reports may have been sent since the orders were read, and a status must not take them back. */
+    private List<Message> statuses(final Message request, final List<FixOrder> open) {
+        return open.stream().map(order -> QueryAnswers.massStatus(request, orders.newest(order))).toList();
+    }
+
+    private List<Message> lastStatuses(final Message request, final List<FixOrder> open) {
+        final List<Message> reports = open.isEmpty() ? List.of(QueryAnswers.noOrders(request)) : statuses(request, open);
         reports.getLast().setBoolean(LastRptRequested.FIELD, true);
-        return new Page(reports, null);
+        return reports;
     }
 
     private Callable<Page> tradeCapture(final Message request) throws FieldNotFound {

@@ -209,6 +209,11 @@ public final class OrderState {
         return !isImplied && newestReport < report;
     }
 
+    /** Whether this state is complete, and includes a report that another state of the same order lacks. */
+    public boolean isNewerThan(final OrderState other) {
+        return !isImplied && newestReport > other.newestReport;
+    }
+
     /** Whether its entry is unknown. It then has no true terms, and its sums begin with the first report that was seen. */
     public boolean isImplied() {
         return isImplied;

@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A FIX client without a session layer, for what an engine would not send, or only after a long time. */
 public final class RawFixClient implements AutoCloseable {
@@ -56,11 +58,23 @@ public final class RawFixClient implements AutoCloseable {
 
     /** The same with a BeginString and a SendingTime. */
     public void send(final String version, final String time, final String type, final String fields) throws IOException {
+        write(encode(version, time, type, fields));
+    }
+
+    /** Sends messages of one type in one packet, so that the gateway reads them all before it has a response to the first. */
+    public void sendTogether(final String type, final String... fieldsOfEach) throws IOException {
+        write(Stream.of(fieldsOfEach).map(fields -> encode("FIX.4.4", time(0), type, fields)).collect(Collectors.joining()));
+    }
+
+    private void write(final String messages) throws IOException {
+        socket.getOutputStream().write(messages.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private String encode(final String version, final String time, final String type, final String fields) {
         final String body = ("35=" + type + " 34=" + nextNumber++ + " 49=7 52=" + time + " 56=BOURSE " + fields +
             ("DFGqK".contains(type) ? " 60=" + time : "")).strip().replaceAll(" (?=[0-9]+=)", "\u0001") + "\u0001";
         final String text = "8=" + version + "\u00019=" + body.length() + "\u0001" + body;
-        socket.getOutputStream().write(
-            (text + "10=%03d\u0001".formatted(text.chars().sum() % 256)).getBytes(StandardCharsets.ISO_8859_1));
+        return text + "10=%03d\u0001".formatted(text.chars().sum() % 256);
     }
 
     /** Skips to the next message with these fields. */
