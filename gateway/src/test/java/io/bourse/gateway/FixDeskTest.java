@@ -196,6 +196,8 @@ class FixDeskTest {
             }
             slow.send("AF", "585=7 584=" + "x".repeat(15_000));
             slow.await("150=I");
+            // These pauses are the slow reader: the gateway fills the socket in the first, and gets the cancels in the second.
+            // A client cannot observe either without reading, which would let the response continue.
             Thread.sleep(READING_PAUSE_MS);
             ok(user.delete("/api/v1/orders"));
             Thread.sleep(READING_PAUSE_MS);
