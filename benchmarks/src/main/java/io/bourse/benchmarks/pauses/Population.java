@@ -11,6 +11,7 @@ import io.bourse.client.cluster.Outcome;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.process.Progress;
 import io.bourse.schema.MarginAction;
+import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.tools.load.LoadAccounts;
@@ -22,6 +23,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Fills an exchange. Each user has a name, a password, a balance and an open bid, and every tenth one has a position. */
@@ -36,6 +40,8 @@ final class Population {
     private static final int USERS_PER_POSITION = 10;
     private static final int PRICE_LEVELS = 10_000;
     private static final long DEPOSIT = 1_000_000_000;
+    private static final int INDEX_WAIT_SECONDS_MAX = 60;
+    private static final Executor NEXT_SECOND = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
     private static final String PASSWORD_HASH = "$argon2id$v=19$m=19456,t=2,p=1$" + "s".repeat(22) + "$" + "h".repeat(43);
 
     private final LoadMarket spot;
@@ -86,7 +92,17 @@ final class Population {
         return List.of(
             requests.depositPlayMoney(accountId, perpetual.quote().assetId(), DEPOSIT, UUID.randomUUID()),
             requests.perpetuals().change(accountId, MarginChange.in(perpetual, MarginAction.TRANSFER, DEPOSIT)),
-            requests.newOrder(accountId, perpetual.instrumentId(), side,
-                NewOrder.limit(TimeInForce.GTC, DemoMarket.PERPETUAL.startTicks(), 1, "")));
+            withFreshIndex(INDEX_WAIT_SECONDS_MAX, () -> requests.newOrder(accountId, perpetual.instrumentId(), side,
+                NewOrder.limit(TimeInForce.GTC, DemoMarket.PERPETUAL.startTicks(), 1, ""))));
+    }
+
+    /** A long pause of the exchange makes the index stale. The benchmark must outlast such a pause in order to report it. */
+    private static CompletableFuture<Outcome> withFreshIndex(
+        final int secondsLeft, final Supplier<CompletableFuture<Outcome>> request) {
+        return request.get().thenCompose(outcome -> {
+            final CompletableFuture<Outcome> response = CompletableFuture.completedFuture(outcome);
+            final boolean isRepeated = outcome.code() == ResultCode.STALE_INDEX && secondsLeft > 0;
+            return isRepeated ? response.thenComposeAsync(_ -> withFreshIndex(secondsLeft - 1, request), NEXT_SECOND) : response;
+        });
     }
 }
