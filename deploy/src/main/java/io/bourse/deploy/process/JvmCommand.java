@@ -18,12 +18,13 @@ public final class JvmCommand {
         List.of("-XX:+UseSerialGC", "-Xmx512m", "-Dlogback.configurationFile=bourse-role-logback.xml");
 
     /**
-     * G1 with a small young generation, because nearly all that a growing member allocates survives and must be copied. G1 is
-     * only made the default, so that an operator can name another collector. The script bourse has the same options.
+     * G1 with a small young generation, because nearly all that a growing member allocates survives and must be copied. The
+     * cards are small, because each new entry of a hash table makes the next collection scan a whole card. G1 is only made the
+     * default, so that an operator can name another collector. The script bourse has the same options.
      */
     public static final List<String> MEMBER_COLLECTOR = List.of("-XX:-UseSerialGC", "-XX:+AlwaysActAsServerClassMachine",
-        "-XX:MaxNewSize=8m", "-XX:MaxTenuringThreshold=1", "-XX:G1HeapRegionSize=1m", "-XX:MaxGCPauseMillis=10",
-        "-XX:G1MixedGCCountTarget=128");
+        "-XX:MaxNewSize=4m", "-XX:MaxTenuringThreshold=1", "-XX:G1HeapRegionSize=1m", "-XX:MaxGCPauseMillis=10",
+        "-XX:G1MixedGCCountTarget=128", "-XX:GCCardSizeInBytes=128");
 
     private static final List<String> COMMON =
         List.of("--add-opens", "--enable-native-access", "-XX:AOTCache=", "-Xlog:aot", "-Xlog:cds",
