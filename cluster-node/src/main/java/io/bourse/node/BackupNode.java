@@ -72,6 +72,7 @@ public final class BackupNode implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Supplier<Retention> retention;
     private final AtomicReference<CatchUp> catchUp = new AtomicReference<>(new CatchUp());
+    private final BackupSource backupSource = new BackupSource();
     private final Thread thread = new Thread(this::run, "backup");
     private EmbeddedDriver driver;
     private Archive archive;
@@ -304,7 +305,7 @@ public final class BackupNode implements AutoCloseable {
         final ArchivePurge purge = new ArchivePurge("backup", local);
         try (EventReplication events = new EventReplication(local, members)) {
             while (!isClosing && failure == null && !(isComplete() && options.isOnce())) {
-                events.poll();
+                backupSource.memberId().ifPresent(events::poll);
                 eventPosition = events.position();
                 logPosition = backupContext.liveLogPositionCounter().get();
                 final ClusterBackup.State state = ClusterBackup.State.get(backupContext.stateCounter().get());
@@ -380,6 +381,10 @@ public final class BackupNode implements AutoCloseable {
     }
 
     private void onError(final Throwable error) {
+        if (error instanceof BackupSource.LeaderPassedException) {
+            LOGGER.info("backup: {}", error.getMessage());
+            return;
+        }
         LOGGER.warn("backup: {}", error.toString());
         if (error instanceof Error) {
             failure = error;
@@ -453,6 +458,7 @@ public final class BackupNode implements AutoCloseable {
             .clusterBackupResponseTimeoutNs(RESPONSE_TIMEOUT_NS)
             .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
             .sourceType(ClusterBackup.SourceType.ANY)
+            .eventsListener(backupSource)
             .idleStrategySupplier(() -> driver.agents().waiter(Inputs.ofAllClients()))
             .credentialsSupplier(credentials);
     }

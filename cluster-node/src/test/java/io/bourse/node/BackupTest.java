@@ -1,10 +1,13 @@
 package io.bourse.node;
 
+import io.aeron.Aeron;
+import io.aeron.AeronCounters;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.KeptSnapshots;
 import io.bourse.node.recording.RecordingCut;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +39,8 @@ class BackupTest {
     private static final int GARBAGE_LENGTH = 1_024;
     /** The older of the two kept snapshots then lies in the second segment. */
     private static final int ROUNDS_TO_PURGE = 4;
+    /** Aeron asks the members in a random order, so a single backup may miss the leader by chance. */
+    private static final int BACKUPS_TO_MEET_LEADER = 6;
 
     @TempDir
     Path folder;
@@ -166,6 +172,55 @@ class BackupTest {
         }
     }
 
+    @Test
+    void shouldReadNothingFromTheLeader() {
+        try (TestCluster cluster = new TestCluster(folder, 3).startAll();
+            TestGateway gateway = cluster.gateway(1)) {
+            gateway.connectAndLogon();
+            gateway.defineAsset(65, 6);
+            cluster.awaitInStep();
+            final ClusterNode leader = cluster.node(cluster.awaitLeader());
+            final long replayedLength = replayedLength(leader);
+
+            for (int i = 0; i < BACKUPS_TO_MEET_LEADER; i++) {
+                backUpOnce(cluster);
+                IoUtil.delete(backup().toFile(), false);
+            }
+
+            assertEquals(replayedLength, replayedLength(leader));
+        }
+    }
+
+    /** The backup looks for the followers at another address of the loopback network. */
+    @Test
+    void shouldFollowTheLeaderIfNoFollowerCanBeReached() {
+        try (TestCluster cluster = new TestCluster(folder, 3).startAll();
+            TestGateway gateway = cluster.gateway(1)) {
+            gateway.connectAndLogon();
+            gateway.defineAsset(65, 6);
+            final ClusterNode leader = cluster.node(cluster.awaitLeader());
+            final long committed = leader.commitPosition();
+            final long replayedLength = replayedLength(leader);
+            final List<String> hosts =
+                IntStream.range(0, 3).mapToObj(id -> id == leader.memberId() ? "localhost" : "127.0.0.2").toList();
+
+            try (BackupNode backup = launch(cluster, hosts)) {
+                TestCluster.await("the log and events", () -> backup.logPosition() >= committed && backup.eventPosition() > 0);
+            }
+
+            assertTrue(replayedLength(leader) > replayedLength);
+        }
+    }
+
+    private static long replayedLength(final ClusterNode member) {
+        try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(member.aeronDirectoryName()))) {
+            final CountersReader counters = aeron.countersReader();
+            return IntStream.rangeClosed(0, counters.maxCounterId())
+                .filter(id -> counters.getCounterTypeId(id) == AeronCounters.ARCHIVE_REPLAYER_TOTAL_READ_BYTES_TYPE_ID)
+                .mapToLong(counters::getCounterValue).sum();
+        }
+    }
+
     private static long keptFrom(final TestCluster cluster) {
         return assertDoesNotThrow(() -> KeptSnapshots.read(cluster.dataDir(0).resolve("cluster"))).keptFrom();
     }
@@ -235,13 +290,17 @@ class BackupTest {
     }
 
     private BackupNode launch(final TestCluster cluster, final String... more) {
+        return launch(cluster, cluster.endpoints.hosts(), more);
+    }
+
+    private BackupNode launch(final TestCluster cluster, final List<String> hosts, final String... more) {
         try {
             cluster.key("admin-1").write(folder.resolve("admin-key"));
         } catch (final IOException failure) {
             throw new java.io.UncheckedIOException(failure);
         }
         final String[] arguments = Stream.concat(Stream.of(
-            "--cluster-hosts", String.join(",", cluster.endpoints.hosts()), "--cluster-port-base",
+            "--cluster-hosts", String.join(",", hosts), "--cluster-port-base",
             "" + cluster.endpoints.portBase(), "--principal-key-file", folder.resolve("admin-key").toString(),
             "--data-dir", backup().toString()), Stream.of(more)).toArray(String[]::new);
         return BackupNode.launch(BackupNode.parse(arguments));

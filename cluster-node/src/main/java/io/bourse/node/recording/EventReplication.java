@@ -27,7 +27,7 @@ public final class EventReplication implements AutoCloseable {
     private long recordingId = Aeron.NULL_VALUE;
     private long replicationId = Aeron.NULL_VALUE;
     private long startedNs;
-    private int memberId;
+    private int memberId = Aeron.NULL_VALUE;
 
     private record Recording(long recordingId, long startPosition, long stopPosition) {
     }
@@ -38,8 +38,12 @@ public final class EventReplication implements AutoCloseable {
         this.members = members;
     }
 
-    /** Starts a replication if none is running. Blocks for seconds if a member does not answer. */
-    public void poll() {
+    /**
+     * Starts a replication if none is running. Blocks for seconds if a member does not answer.
+     *
+     * @param firstMemberId the member that is asked first; after a failure, the members are asked in turn
+     */
+    public void poll(final int firstMemberId) {
         // A member can end, or purge the first events, after it has listed them.
         final String error = archive.pollForErrorResponse();
         if (error != null) {
@@ -47,7 +51,7 @@ public final class EventReplication implements AutoCloseable {
         } else if (isRunning()) {
             return;
         }
-        memberId = (memberId + 1) % members.endpoints().memberCount();
+        memberId = memberId == Aeron.NULL_VALUE ? firstMemberId : (memberId + 1) % members.endpoints().memberCount();
         try {
             begin();
         } catch (final AeronException failure) {
