@@ -230,6 +230,15 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     /**
+     * Begins with a follower, because every order waits for the leader's archive. After a failure the reader goes on with any
+     * member. Call it before the first {@link #poll}.
+     */
+    public void avoidLeader(final int leaderMemberId) {
+        final int count = members.memberCount();
+        memberId = count == 1 ? 0 : (leaderMemberId + ThreadLocalRandom.current().nextInt(1, count)) % count;
+    }
+
+    /**
      * Moves the reader to a new leader or away from it. It does so once: if that fails, it stays with any member that answers.
      *
      * @param newLeaderId    -1 if it is unknown

@@ -75,7 +75,7 @@ public final class ClientSessions implements AutoCloseable {
         requests = cluster.requests();
         this.loops = loops;
         reports = new ReportLog(reportMemory);
-        recordings = new Recordings(transport);
+        recordings = new Recordings(transport, cluster::leader);
         markets = new MarketFeed(transport::signal, reportMemory);
         final SessionEvents events = new SessionEvents(reports, recordings, registry, markets, requests.gatewayId());
         // Events in the stream take about as much room as their reports here.

@@ -1,5 +1,6 @@
 package io.bourse.gateway.session;
 
+import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.client.ClusterTransport;
 import io.bourse.client.EventHandler;
 import io.bourse.client.EventStreamReader;
@@ -12,11 +13,13 @@ import org.slf4j.LoggerFactory;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /** Access to the members' recordings of the event stream, for reports that are no longer in memory. Thread-safe. */
 public final class Recordings implements AutoCloseable {
@@ -39,13 +42,15 @@ public final class Recordings implements AutoCloseable {
     private final Map<Long, ReportReplay> replays = new HashMap<>();
     private final AtomicLong newestEvent = new AtomicLong();
     private final ClusterTransport cluster;
+    private final Supplier<Optional<Leader>> leader;
     private volatile long retainedSinceNs;
     private volatile boolean isClosed;
     private long checkedEvent;
     private long checkedNs = System.nanoTime() - RETENTION_CHECK_NS;
 
-    Recordings(final ClusterTransport cluster) {
+    Recordings(final ClusterTransport cluster, final Supplier<Optional<Leader>> leader) {
         this.cluster = cluster;
+        this.leader = leader;
     }
 
     /** Called on the cluster agent's thread for each event of the stream. */
@@ -123,6 +128,7 @@ public final class Recordings implements AutoCloseable {
                 }
                 handler.onEvent(buffer, offset, length, checkpoint);
             })) {
+            leader.get().map(Leader::memberId).ifPresent(reader::avoidLeader);
             long heardNs = System.nanoTime();
             while (!isDone.test(count.get())) {
                 if (isClosed || System.nanoTime() - heardNs > SILENCE_NS_MAX) {
