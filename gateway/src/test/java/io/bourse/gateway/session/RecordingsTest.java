@@ -9,6 +9,7 @@ import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
+import io.bourse.gateway.testing.TestExchange;
 import io.bourse.node.ClusterNode;
 import io.bourse.testing.FreePorts;
 import org.agrona.CloseHelper;
@@ -47,7 +48,7 @@ class RecordingsTest {
     }
 
     @Test
-    void shouldReadOldEventsFromTheFollowers(@TempDir final Path folder) throws IOException, InterruptedException {
+    void shouldReadOldEventsFromTheFollowers(@TempDir final Path folder) throws Exception {
         final PrincipalKey key = startMembers(folder).principal("gw-1");
         try (AeronConnection aeron = AeronConnection.connect(null, endpoints)) {
             final Optional<Leader> leader = causeEvents(aeron, key);
@@ -76,19 +77,13 @@ class RecordingsTest {
     }
 
     /** Returns the leader when every member has events. */
-    private Optional<Leader> causeEvents(final AeronConnection aeron, final PrincipalKey key) throws InterruptedException {
+    private Optional<Leader> causeEvents(final AeronConnection aeron, final PrincipalKey key) throws Exception {
         try (ClusterAgent agent =
             new ClusterAgent(new ClusterAgentConfiguration(1, key, endpoints, aeron, TimeUnit.SECONDS.toNanos(60)))) {
             agent.start();
             agent.requests().operator().defineAsset("BASE", 8).join();
-            awaitEvents(agent);
+            TestExchange.await(() -> agent.members().stream().allMatch(member -> member.eventPosition() > 0));
             return agent.leader();
-        }
-    }
-
-    private static void awaitEvents(final ClusterAgent agent) throws InterruptedException {
-        while (agent.members().stream().anyMatch(member -> member.eventPosition() <= 0)) {
-            Thread.sleep(10);
         }
     }
 
