@@ -1,5 +1,6 @@
 package io.bourse.benchmarks;
 
+import io.bourse.benchmarks.failover.FailoverCommand;
 import io.bourse.benchmarks.pauses.PausesCommand;
 import io.bourse.client.orderflow.OrderFlowException;
 import io.bourse.tools.load.LoadException;
@@ -19,7 +20,7 @@ import java.util.Objects;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ClusterCommand.class, WorkloadCommand.class, GenerateCommand.class, GrowthCommand.class, CapacityCommand.class,
         HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, PerpetualsCommand.class, PausesCommand.class,
-        LongCommandsCommand.class, HelpCommand.class})
+        FailoverCommand.class, LongCommandsCommand.class, HelpCommand.class})
 public final class Bench implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;
@@ -41,7 +42,7 @@ public final class Bench implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: cluster, workload, generate, growth, "
-            + "capacity, history, websocket, wallet, perpetuals, pauses or commands");
+            + "capacity, history, websocket, wallet, perpetuals, pauses, failover or commands");
     }
 
     private static int report(final Exception failure, final CommandLine command) throws Exception {

@@ -24,22 +24,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An exchange of three members in a temporary folder, which is operated through the script of a release. */
-final class MeasuredExchange implements AutoCloseable {
+public final class MeasuredExchange implements AutoCloseable {
     private static final int MEMBERS = 3;
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(1);
     private static final long POLL_MS = 500;
     private static final int LAST_LINES = 8;
+    /** Below the ports of outgoing connections, which could take that of a gateway while it restarts. */
+    private static final int HTTP_PORT = 18_080;
 
     /** Ctrl-C does not reach the processes of {@code cluster up}. */
     private final Thread stopAtExit = new Thread(this::stop, "bench-stop");
-    private final int httpPort = Ports.freeTcpPort(0);
+    private final int httpPort = Ports.freeTcpPort(HTTP_PORT);
     private final Path script;
     private final String preparation;
     private final Path root;
     private final DataFolder folder;
 
     /** @param preparation the shell command that runs before each event, or null */
-    MeasuredExchange(final Path script, final String preparation) throws IOException {
+    public MeasuredExchange(final Path script, final String preparation) throws IOException {
         this.script = script;
         this.preparation = preparation;
         root = Files.createTempDirectory("bourse-pauses-");
@@ -47,11 +49,16 @@ final class MeasuredExchange implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(stopAtExit);
     }
 
-    void start() {
-        run("cluster", "up", "--no-demo", "--http-port=" + httpPort);
+    public void start(final int gateways) {
+        run("cluster", "up", "--no-demo", "--http-port=" + httpPort, "--gateways=" + gateways);
     }
 
-    DataFolder folder() {
+    /** The name and version that the script reports. */
+    public String version() {
+        return execute("--version", List.of("bash", script.toString(), "--version"));
+    }
+
+    public DataFolder folder() {
         return folder;
     }
 
@@ -64,7 +71,7 @@ final class MeasuredExchange implements AutoCloseable {
     }
 
     /** Runs a command of the script, and fails with its last output unless it succeeds. */
-    void run(final String... words) {
+    public void run(final String... words) {
         final List<String> command = new ArrayList<>(Processes.ownSession());
         command.addAll(List.of("bash", script.toString()));
         command.addAll(List.of(words));
@@ -80,7 +87,8 @@ final class MeasuredExchange implements AutoCloseable {
         }
     }
 
-    private void execute(final String name, final List<String> command) {
+    /** Returns the last output. */
+    private String execute(final String name, final List<String> command) {
         final Path log = root.resolve("command.log");
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().put("BOURSE_SKIP_BUILD", "1");
@@ -91,27 +99,31 @@ final class MeasuredExchange implements AutoCloseable {
             if (exitCode != 0) {
                 throw new LoadException(name + " has failed: " + LogTail.of(log, LAST_LINES));
             }
+            return LogTail.of(log, 1).strip();
         } catch (final IOException e) {
             throw new LoadException("cannot run " + name + ": " + e.getMessage(), e);
         }
     }
 
-    long leadershipTermId() {
+    public long leadershipTermId() {
         return members().flatMap(member -> counters(member).stream()).mapToLong(MemberCounters::leadershipTermId).max().orElse(0);
+    }
+
+    public RoleProcess leader() {
+        return members().filter(member -> counters(member).filter(it -> it.role() == Cluster.Role.LEADER).isPresent())
+            .findFirst().orElseThrow(() -> new LoadException("the exchange has no leader"));
     }
 
     /** Kills the leader, which stays down until it is started by the name that this method returns. */
     String killLeader() {
-        final RoleProcess leader = members()
-            .filter(member -> counters(member).filter(it -> it.role() == Cluster.Role.LEADER).isPresent()).findFirst()
-            .orElseThrow(() -> new LoadException("the exchange has no leader"));
+        final RoleProcess leader = leader();
         leader.dismiss();
         leader.process().ifPresent(ProcessHandle::destroyForcibly);
         return leader.name();
     }
 
     /** Waits until all members and both stores have the events so far, and no snapshot is being written. */
-    void awaitSettled() {
+    public void awaitSettled() {
         await("the gateway serves", () -> HealthCheck.of(httpUrl()).isServing());
         final long position =
             members().flatMap(member -> counters(member).stream()).mapToLong(MemberCounters::eventPosition).max().orElse(0);
@@ -142,7 +154,7 @@ final class MeasuredExchange implements AutoCloseable {
         stop();
     }
 
-    static void await(final String what, final BooleanSupplier condition) {
+    public static void await(final String what, final BooleanSupplier condition) {
         for (long waitedMs = 0; !condition.getAsBoolean(); waitedMs += POLL_MS) {
             if (waitedMs > TIMEOUT_MS) {
                 throw new LoadException("the benchmark has waited in vain until " + what);

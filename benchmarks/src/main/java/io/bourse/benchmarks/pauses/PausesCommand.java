@@ -85,7 +85,7 @@ public final class PausesCommand implements Callable<Integer> {
     private PauseReport measure(final Progress progress) throws IOException, InterruptedException {
         try (MeasuredExchange exchange = new MeasuredExchange(script, preparation)) {
             progress.step("starting an exchange in " + exchange.folder().root());
-            exchange.start();
+            exchange.start(1);
             try (PauseRun run = new PauseRun(exchange, NEARLY_EMPTY, TimeUnit.SECONDS.toMillis(warmUpSeconds), progress)) {
                 events.remove(PauseEvent.GROWTH);
                 final EnumSet<PauseEvent> references = events.clone();

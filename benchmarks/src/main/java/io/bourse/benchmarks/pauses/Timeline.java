@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /** The requests of each tenth of a second, by the time at which they were due. It allocates nothing while it records. */
-final class Timeline implements LoadGenerator.Observer {
+public final class Timeline implements LoadGenerator.Observer {
     static final long DURATION_NS_MAX = TimeUnit.HOURS.toNanos(12);
-    static final int SLOTS_PER_SECOND = 10;
+    public static final int SLOTS_PER_SECOND = 10;
     private static final long SLOT_NS = TimeUnit.SECONDS.toNanos(1) / SLOTS_PER_SECOND;
 
     private final long[] slowestNs = new long[(int) (2 * DURATION_NS_MAX / SLOT_NS)];
@@ -16,7 +16,7 @@ final class Timeline implements LoadGenerator.Observer {
     private final long startNs;
     private long answeredCount;
 
-    Timeline(final long startNs) {
+    public Timeline(final long startNs) {
         this.startNs = startNs;
     }
 
@@ -28,7 +28,7 @@ final class Timeline implements LoadGenerator.Observer {
         answeredCount++;
     }
 
-    int slot(final long timeNs) {
+    public int slot(final long timeNs) {
         return (int) ((timeNs - startNs) / SLOT_NS);
     }
 
@@ -36,11 +36,11 @@ final class Timeline implements LoadGenerator.Observer {
         return answeredCount;
     }
 
-    synchronized double slowestMs(final int fromSlot, final int toSlot) {
+    public synchronized double slowestMs(final int fromSlot, final int toSlot) {
         return Arrays.stream(slowestNs, fromSlot, toSlot).max().orElse(0) / 1e6;
     }
 
-    synchronized int failedCount(final int fromSlot, final int toSlot) {
+    public synchronized int failedCount(final int fromSlot, final int toSlot) {
         return Arrays.stream(failed, fromSlot, toSlot).sum();
     }
 }

@@ -10,31 +10,21 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.sql.Connection;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 
-/**
- * Sends load through FIX 4.4, with one connection per account. It implements only the necessary part of FIX, so that the
- * measurement reflects the gateway rather than the client.
- */
+import static io.bourse.tools.load.FixText.field;
+
+/** Sends load through FIX 4.4, with one connection per account. */
 final class FixLoadClient extends SocketLoadClient {
     /** Maximum number of unanswered logons. A gateway refuses logons of new users while it looks up 64 others. */
     private static final int LOGONS_PENDING_MAX = 32;
     private static final int BUFFER_LENGTH = 64 * 1024;
-    private static final char SEPARATOR = 1;
-    private static final String CHECKSUM = SEPARATOR + "10=";
-    private static final int CHECKSUM_LENGTH = 7;
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS");
 
+    private final FixText fix = new FixText();
     private final Account[] accounts;
     /** The resting orders that sell, because a cancel must name the side. */
     private final LongHashSet sellIds = new LongHashSet();
     private final Instrument instrument;
     private int logonCount;
-    private long timeMs;
-    private String time;
 
     private final class Account implements Connection {
         private final ByteBuffer in = ByteBuffer.allocate(BUFFER_LENGTH);
@@ -43,32 +33,20 @@ final class FixLoadClient extends SocketLoadClient {
 
         private Account(final URI address, final RestClient user) {
             channel = connect(address, this);
-            send('A', "98=0|108=300|141=Y|553=" + user.apiKey() + "|554=" + user.apiSecret() + "|");
+            send('A', FixText.logonFields(user));
         }
 
         /** Sends a message. In {@code fields} each field ends with a vertical bar. */
         private void send(final char type, final String fields) {
             msgSeqNum++;
-            final String body = "35=" + type + "|34=" + msgSeqNum + "|49=1|52=" + now() + "|56=BOURSE|" + fields;
-            final String text = ("8=FIX.4.4|9=" + body.length() + "|" + body).replace('|', SEPARATOR);
-            int sum = 0;
-            for (int i = 0; i < text.length(); i++) {
-                sum += text.charAt(i);
-            }
-            final String checksum = "10=" + Integer.toString(1_000 + sum % 256).substring(1) + SEPARATOR;
-            write(channel, text + checksum);
+            write(channel, fix.message(type, msgSeqNum, fields));
         }
 
         @Override
         public void read() throws IOException {
             final String text = receive(channel, in);
-            int begin = 0;
-            for (int end = text.indexOf(CHECKSUM); end >= 0 && end + CHECKSUM_LENGTH < text.length();
-                end = text.indexOf(CHECKSUM, begin)) {
-                onMessage(text.substring(begin, end + 1));
-                begin = end + CHECKSUM_LENGTH + 1;
-            }
-            in.flip().position(begin);
+            final int length = FixText.split(text, this::onMessage);
+            in.flip().position(length);
             in.compact();
         }
 
@@ -77,7 +55,7 @@ final class FixLoadClient extends SocketLoadClient {
                 case "A" -> logonCount++;
                 case "1" -> send('0', "112=" + field(message, "112") + "|");
                 case "3", "5", "j" -> throw new LoadException(
-                    "the gateway rejects a FIX message: " + message.replace(SEPARATOR, '|'));
+                    "the gateway rejects a FIX message: " + FixText.readable(message));
                 case "8" -> onReport(message);
                 case "9" -> answer(message, false, 0);
                 default -> {
@@ -124,7 +102,7 @@ final class FixLoadClient extends SocketLoadClient {
     @Override
     public boolean send(final LoadRequest request, final long requestId) {
         final Account account = accounts[request.account];
-        final String head = "11=" + requestId + "|55=" + instrument.symbol() + "|60=" + now() + "|";
+        final String head = "11=" + requestId + "|55=" + instrument.symbol() + "|60=" + fix.now() + "|";
         if (request.orderId == 0) {
             account.send('D', head + "54=" + (request.side == Side.BUY ? 1 : 2) + "|38=" +
                 instrument.quantityText(request.quantityLots) + "|40=2|44=" + instrument.priceText(request.priceTicks) +
@@ -142,20 +120,5 @@ final class FixLoadClient extends SocketLoadClient {
         if (!id.isEmpty()) {
             listener.onAnswer(Long.parseLong(id), isAccepted, orderId);
         }
-    }
-
-    private String now() {
-        final long nowMs = System.currentTimeMillis();
-        if (nowMs != timeMs) {
-            timeMs = nowMs;
-            time = TIME.format(LocalDateTime.ofInstant(Instant.ofEpochMilli(nowMs), ZoneOffset.UTC));
-        }
-        return time;
-    }
-
-    private static String field(final String message, final String tag) {
-        final String name = SEPARATOR + tag + "=";
-        final int begin = message.indexOf(name);
-        return begin < 0 ? "" : message.substring(begin + name.length(), message.indexOf(SEPARATOR, begin + name.length()));
     }
 }

@@ -45,7 +45,7 @@ public record LoadMarket(ExchangeAddress exchange, Instrument instrument, long m
     }
 
     /** Order size in lots that satisfies the minimum quantity and the minimum notional of the market. */
-    long unitLots() {
+    public long unitLots() {
         return Math.max(instrument.minQuantityLots(),
             instrument.minNotional() / (instrument.quoteUnitsPerTickLot() * (middleTicks / 2)) + 1);
     }
