@@ -43,6 +43,7 @@
                 <classpath/>
                 <argument>uk.co.real_logic.sbe.SbeTool</argument>
                 <argument>${project.basedir}/src/main/resources/bourse-internal.xml</argument>
+                <argument>${project.basedir}/src/main/resources/bourse-members.xml</argument>
                 <argument>${project.basedir}/src/main/resources/bourse-snapshot.xml</argument>
                 <argument>${project.basedir}/src/main/resources/bourse-trading.xml</argument>
               </arguments>

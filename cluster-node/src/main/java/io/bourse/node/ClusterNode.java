@@ -9,12 +9,14 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.driver.DutyCycleTracker;
 import io.aeron.exceptions.AeronException;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.ClusterOptions;
 import io.bourse.config.Version;
 import io.bourse.engine.EngineLimits;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.node.election.Leadership;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.pause.TimedService;
@@ -53,6 +55,7 @@ public final class ClusterNode implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterNode.class);
     private static final Pattern CONSUMER_LEFT =
         Pattern.compile("unknown session|response publication is not connected");
+    private static final String LOG_ENDED = "log recording stopped";
     private static final Pattern DAMAGED = Pattern.compile("CRC checksum mismatch at position=(\\d+).* recordingId=(\\d+)");
 
     private final Object lock = new Object();
@@ -74,6 +77,7 @@ public final class ClusterNode implements AutoCloseable {
     private StateReporter reporter;
     private Housekeeping housekeeping;
     private SnapshotRegistry snapshotRegistry;
+    private volatile Leadership leadership;
     private BackgroundSnapshots backgroundSnapshots;
     private boolean isRunning;
     private boolean isClosing;
@@ -137,7 +141,7 @@ public final class ClusterNode implements AutoCloseable {
     /** Like {@link #awaitEnd()}, for the only member of a process: it ends with the process, or when any thread dies. */
     public Throwable runAsProcess() {
         Thread.setDefaultUncaughtExceptionHandler((thread, death) -> onDeath(death));
-        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "member-" + memberId + "-stop"));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "member-" + memberId + "-stop"));
         return awaitEnd();
     }
 
@@ -263,6 +267,14 @@ public final class ClusterNode implements AutoCloseable {
         }
     }
 
+    /** Like {@link #close}, but a leader first hands over if the other members can go on without it. */
+    public void leave() {
+        if (isRunning()) {
+            leadership.prepareToLeave(this::isRunning);
+        }
+        close();
+    }
+
     /** Stops the member and leaves the data folder clean. Waits until everything is released. */
     @Override
     public void close() {
@@ -292,7 +304,15 @@ public final class ClusterNode implements AutoCloseable {
         final DeferredSnapshots deferred = options.members().deferredSnapshots();
         final ConsensusModule.Context consensus = contexts.consensusModule(driver, archive, consensusClient);
         snapshotRegistry = new SnapshotRegistry(consensus, deferred);
-        consensusModule = ConsensusModule.launch(consensus.dutyCycleTracker(snapshotRegistry));
+        leadership = contexts.leadership(driver, consensus);
+        consensusModule = ConsensusModule.launch(consensus.dutyCycleTracker(new DutyCycleTracker() {
+            /** Aeron calls this on the thread of the consensus module, between two of its duty cycles. */
+            @Override
+            public void reportMeasurement(final long durationNs) {
+                snapshotRegistry.poll();
+                leadership.poll(System.nanoTime());
+            }
+        }));
         serviceClient = Aeron.connect(contexts.client(driver));
         reporter = contexts.stateReporter(driver, this::isFollowing);
         if (options.endpoints().memberCount() > 1) {
@@ -330,7 +350,9 @@ public final class ClusterNode implements AutoCloseable {
         if (error instanceof AeronException event && event.category() == AeronException.Category.WARN) {
             // A consumer may disconnect before its last requests are read.
             final boolean isNoise = error instanceof ArchiveEvent && CONSUMER_LEFT.matcher(error.getMessage()).find();
-            LOGGER.atLevel(isNoise ? Level.DEBUG : Level.WARN).log("member {}: {}", memberId, error.getMessage());
+            // Aeron warns of the end of the log, which a handover intends.
+            final boolean isIntended = leadership != null && leadership.isHandingOver() && error.getMessage().contains(LOG_ENDED);
+            LOGGER.atLevel(isNoise || isIntended ? Level.DEBUG : Level.WARN).log("member {}: {}", memberId, error.getMessage());
             stuckJoin.onWarning(error);
             return;
         }

@@ -23,6 +23,7 @@ import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
 import io.bourse.media.Waiter;
 import io.bourse.node.SecurityCounters.Refusal;
+import io.bourse.node.election.Leadership;
 import io.bourse.node.snapshot.BackgroundSnapshots;
 import io.bourse.node.snapshot.SnapshotRegistry;
 import io.bourse.service.ApplicationVersion;
@@ -63,6 +64,7 @@ final class MemberContexts implements AutoCloseable {
     private static final int SERVICE_RESPONSE_STREAM_ID = 122;
     private static final int HOUSEKEEPING_RESPONSE_STREAM_ID = 123;
     private static final int SNAPSHOT_RESPONSE_STREAM_ID = 124;
+    private static final int HANDOVER_RESPONSE_STREAM_ID = 125;
     /** A background snapshot leaves room for one more segment of the log, and for one of the events. */
     private static final int RESERVED_SEGMENTS = 2;
     private static final long QUESTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -248,6 +250,12 @@ final class MemberContexts implements AutoCloseable {
         final int membersOnHost = Collections.frequency(endpoints.hosts(), endpoints.host(options.memberId()));
         return new BackgroundSnapshots(name, folder.path(), (long) RESERVED_SEGMENTS * members.housekeeping().segmentLength(),
             membersOnHost, registry, deferred, newClient, isFollowing);
+    }
+
+    /** Shortens the elections of a consensus module that has not been launched yet, and hands its leadership over. */
+    Leadership leadership(final EmbeddedDriver driver, final ConsensusModule.Context module) {
+        return new Leadership(module, endpoints, driver, () -> AeronArchive.connect(archiveClient(HANDOVER_RESPONSE_STREAM_ID)
+            .aeron(module.aeron()).lock(NoOpLock.INSTANCE).idleStrategy(driver.idleStrategy())));
     }
 
     /** Name of the member. */

@@ -33,10 +33,16 @@ public final class MemberOptions {
     private ProfileOption profile = new ProfileOption();
 
     @Option(
-        names = "--leader-timeout", defaultValue = "1000", paramLabel = "MS",
+        names = "--leader-timeout", defaultValue = "600", paramLabel = "MS",
         description = "Time without a leader heartbeat before an election, 250 to 10000 ms, the same for all members; the " +
-            "heartbeat interval is a tenth of it, the election timeout half (default: ${DEFAULT-VALUE}).")
+            "heartbeat interval is a tenth of it (default: ${DEFAULT-VALUE}).")
     private int leaderTimeoutMs;
+
+    @Option(
+        names = "--election-timeout", paramLabel = "MS",
+        description = "Longest wait for the votes of a majority before an election is repeated, 50 to 10000 ms, the same for all "
+            + "members. It must exceed a round trip between members and two disk syncs (default: half of --leader-timeout).")
+    private Integer electionTimeoutMs;
 
     @Option(
         names = "--snapshot-interval", defaultValue = "3600", paramLabel = "SECONDS",
@@ -96,7 +102,7 @@ public final class MemberOptions {
 
     /** How long an election waits for votes, in ns. */
     long electionTimeoutNs() {
-        return leaderHeartbeatTimeoutNs() / 2;
+        return electionTimeoutMs == null ? leaderHeartbeatTimeoutNs() / 2 : TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs);
     }
 
     /** Schedule of snapshots; each service needs its own instance. */
@@ -127,6 +133,9 @@ public final class MemberOptions {
     public void validate() {
         durability();
         requireRange("--leader-timeout", leaderTimeoutMs, 250, 10_000, " ms");
+        if (electionTimeoutMs != null) {
+            requireRange("--election-timeout", electionTimeoutMs, 50, 10_000, " ms");
+        }
         if (snapshotIntervalSeconds != 0) {
             requireRange("--snapshot-interval", snapshotIntervalSeconds, 10, 604_800, " seconds, or 0 for never");
         }

@@ -14,8 +14,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 final class NodeOptionsTest {
     @Test
     void shouldDeriveTheTimesOfElectionsFromTheLeaderTimeout() {
-        assertTimesMs(100, 1_000, 500, options());
+        assertTimesMs(60, 600, 300, options());
         assertTimesMs(50, 500, 250, options("--leader-timeout", "500"));
+        assertTimesMs(500, 5_000, 200, options("--leader-timeout", "5000", "--election-timeout", "200"));
     }
 
     @Test

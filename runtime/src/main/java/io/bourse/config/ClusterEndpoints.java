@@ -76,6 +76,11 @@ public record ClusterEndpoints(List<String> hosts, int portBase) {
         return text.toString();
     }
 
+    /** The channel at which a member receives the messages of the other members. */
+    public String consensusChannel(final int memberId) {
+        return "aeron:udp?endpoint=" + endpoint(memberId, CONSENSUS);
+    }
+
     /** Archive control channel of a member. Its event recording is listed and replayed through this channel. */
     public String archiveControlChannel(final int memberId) {
         return "aeron:udp?endpoint=" + endpoint(memberId, ARCHIVE);

@@ -7,9 +7,11 @@ import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.collections.MutableBoolean;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -35,6 +38,7 @@ final class DriverSockets implements AutoCloseable {
     private static final long BIND_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final Selector selector;
+    private OptionalInt pausedStreamId = OptionalInt.empty();
 
     /** @param driver settings of a driver that is about to be launched; its endpoint suppliers are replaced */
     DriverSockets(final MediaDriver.Context driver) {
@@ -63,6 +67,11 @@ final class DriverSockets implements AutoCloseable {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot wait for the sockets of the media driver: " + e.getMessage(), e);
         }
+    }
+
+    /** Drops the arriving packets of a stream, or of none. Only the driver's thread may call this. */
+    void pause(final OptionalInt streamId) {
+        pausedStreamId = streamId;
     }
 
     Selector selector() {
@@ -139,6 +148,14 @@ final class DriverSockets implements AutoCloseable {
                 public int addDestination(final ReceiveDestinationTransport transport) {
                     register(transport.receiveDatagramChannel(), isReadable);
                     return super.addDestination(transport);
+                }
+
+                @Override
+                public int onDataPacket(
+                    final DataHeaderFlyweight header, final UnsafeBuffer buffer, final int length,
+                    final InetSocketAddress source, final int transportIndex) {
+                    final boolean isPaused = pausedStreamId.isPresent() && pausedStreamId.getAsInt() == header.streamId();
+                    return isPaused ? 0 : super.onDataPacket(header, buffer, length, source, transportIndex);
                 }
 
                 @Override

@@ -1,5 +1,6 @@
 package io.bourse.media;
 
+import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import org.agrona.CloseHelper;
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.lang.invoke.VarHandle;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
@@ -55,6 +57,7 @@ public final class EmbeddedDriver implements AutoCloseable {
     private boolean hasOverslept;
     private int vainSleeps;
     private long bytesSinceSleep;
+    private volatile long clockLeadNs;
     private volatile boolean isAsleep;
     private volatile boolean isWoken;
     private volatile boolean isClosed;
@@ -76,8 +79,8 @@ public final class EmbeddedDriver implements AutoCloseable {
         this.sockets = sockets;
         this.waiting = waiting;
         agents = new AgentGroup(this::wake, AgentGroup.SLEEP_NS_MAX, context.initialWindowLength());
-        driver = MediaDriver.launch(
-            context.threadingMode(ThreadingMode.INVOKER).asyncExecutorIdleStrategy(agents.waiter(Inputs.none())));
+        driver = MediaDriver.launch(context.threadingMode(ThreadingMode.INVOKER).nanoClock(() -> System.nanoTime() + clockLeadNs)
+            .asyncExecutorIdleStrategy(agents.waiter(Inputs.none())));
     }
 
     /**
@@ -173,6 +176,25 @@ public final class EmbeddedDriver implements AutoCloseable {
                 CloseHelper.close(agent);
             }
         }));
+    }
+
+    /**
+     * Makes the driver announce the beginning and the end of its streams now. Aeron does that every 100 ms and has no setting for
+     * it, so the driver's clock advances by that time. Its timeouts of several seconds expire that much earlier, which limits
+     * this to a few calls in a row. Only the driver's thread may call this.
+     */
+    public void announceStreams() {
+        clockLeadNs += Math.max(Configuration.PUBLICATION_SETUP_TIMEOUT_NS, Configuration.PUBLICATION_HEARTBEAT_TIMEOUT_NS);
+    }
+
+    /** Drops the arriving packets of a stream until {@link #resume}. Only the driver's thread may call this. */
+    public void pause(final int streamId) {
+        sockets.pause(OptionalInt.of(streamId));
+    }
+
+    /** Ends a {@link #pause}. Aeron then asks the senders for what was dropped. */
+    public void resume() {
+        sockets.pause(OptionalInt.empty());
     }
 
     /** Lets an agent of the attached client run on one thread with the driver and with further sockets. */

@@ -2,7 +2,6 @@ package io.bourse.node.snapshot;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
-import io.aeron.driver.DutyCycleTracker;
 import io.bourse.service.DeferredSnapshots;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -19,10 +18,9 @@ import static io.bourse.node.snapshot.SnapshotProgress.NONE;
  * snapshot as soon as the service has returned. This class withdraws it before the consensus module answers another query, and
  * lists it again when its state is recorded.
  *
- * <p>The consensus module caches the recording log, so only its thread may change it. Aeron calls a duty cycle tracker on that
- * thread between two cycles.
+ * <p>The consensus module caches the recording log, so only its thread may change it.
  */
-public final class SnapshotRegistry extends DutyCycleTracker {
+public final class SnapshotRegistry {
     private static final int EXCHANGE_SERVICE = 0;
 
     private final ConsensusModule.Context module;
@@ -48,7 +46,7 @@ public final class SnapshotRegistry extends DutyCycleTracker {
     private record Change(Runnable action, CountDownLatch done) {
     }
 
-    /** The consensus module must not have been launched yet, and must get this object as its duty cycle tracker. */
+    /** The consensus module must not have been launched yet. */
     public SnapshotRegistry(final ConsensusModule.Context module, final DeferredSnapshots deferred) {
         this.module = module;
         this.deferred = deferred;
@@ -61,8 +59,8 @@ public final class SnapshotRegistry extends DutyCycleTracker {
         return progress;
     }
 
-    @Override
-    public void reportMeasurement(final long durationNs) {
+    /** The thread of the consensus module calls this between two of its duty cycles. */
+    public void poll() {
         try {
             if (snapshotCount != module.snapshotCounter().getPlain()) {
                 snapshotCount = module.snapshotCounter().getPlain();

@@ -4,6 +4,8 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.node.ClusterNode;
+import io.bourse.node.election.HandoverOutcome;
+import io.bourse.node.election.HandoverToggle;
 import io.bourse.testing.FreePorts;
 
 import java.io.File;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -25,8 +28,14 @@ final class MemberProcesses implements AutoCloseable {
     private final ClusterEndpoints endpoints;
     private final Process[] processes;
     private final ClusterKey clusterKey;
+    private final int leaderTimeoutMs;
 
     MemberProcesses(final Path folder, final int memberCount) {
+        this(folder, memberCount, 2_000);
+    }
+
+    MemberProcesses(final Path folder, final int memberCount, final int leaderTimeoutMs) {
+        this.leaderTimeoutMs = leaderTimeoutMs;
         this.folder = folder;
         try {
             this.clusterKey = ClusterKey.readOrCreate(folder.resolve("cluster-key"));
@@ -82,7 +91,7 @@ final class MemberProcesses implements AutoCloseable {
             "--member-id", "" + memberId, "--cluster-hosts", String.join(",", endpoints.hosts()),
             "--cluster-port-base", "" + endpoints.portBase(), "--data-dir", dataDir(memberId).toString(),
             "--cluster-key-file", folder.resolve("cluster-key").toString(), "--durability", "process",
-            "--leader-timeout", "2000", "--snapshot-interval", "0"};
+            "--leader-timeout", "" + leaderTimeoutMs, "--snapshot-interval", "0", "--aeron-dir", aeronDir(memberId).toString()};
     }
 
     /** Returns the member that reports itself as leader, or -1. */
@@ -93,6 +102,16 @@ final class MemberProcesses implements AutoCloseable {
             }
         }
         return -1;
+    }
+
+    HandoverOutcome handOver(final int leader, final OptionalInt successorId) {
+        return HandoverToggle.request(aeronDir(leader), successorId, processes[leader]::isAlive);
+    }
+
+    /** Stops the member with SIGTERM. */
+    void stop(final int memberId) {
+        processes[memberId].destroy();
+        processes[memberId].onExit().join();
     }
 
     /** Kills the member with SIGKILL. */
@@ -113,6 +132,10 @@ final class MemberProcesses implements AutoCloseable {
                 kill(i);
             }
         }
+    }
+
+    private Path aeronDir(final int memberId) {
+        return folder.resolve("aeron-" + memberId);
     }
 
     private Path dataDir(final int memberId) {
