@@ -18,6 +18,7 @@ import io.bourse.deploy.recovery.BackupCommand;
 import io.bourse.deploy.recovery.PromoteCommand;
 import io.bourse.deploy.recovery.RestoreCommand;
 import io.bourse.deploy.recovery.members.AuditCommand;
+import io.bourse.deploy.recovery.members.HandoverCommand;
 import io.bourse.deploy.recovery.members.RepairCommand;
 import io.bourse.deploy.recovery.members.ReplaceCommand;
 import io.bourse.deploy.recovery.members.RestartCommand;
@@ -47,7 +48,7 @@ import java.nio.file.Path;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {StatusCommand.class, TopCommand.class, SnapshotCommand.class, AuditCommand.class, RepairCommand.class,
         RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
-        InstallCommand.class, PromoteCommand.class, EventFormatCommand.class},
+        InstallCommand.class, PromoteCommand.class, EventFormatCommand.class, HandoverCommand.class},
     description = "The exchange on this machine with a process for every member and every role.")
 public final class ClusterCommand implements Runnable {
     @Spec
@@ -56,7 +57,7 @@ public final class ClusterCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: up, status, top, kill-leader, kill, start, "
-            + "restart, audit, repair, replace, backup, restore, snapshot, shutdown, init, key or down");
+            + "handover, restart, audit, repair, replace, backup, restore, snapshot, shutdown, init, key or down");
     }
 
     @Command(name = "up", mixinStandardHelpOptions = true, description = "Starts every process that is not running, and " +

@@ -38,6 +38,8 @@ final class FailoverDemoSystemTest {
         }
         assertTrue(said.contains(", the leader") && said.contains("orders acknowledged again after") && said.matches(
             "(?s).* [\\d,]{3,} orders acknowledged: 0 lost, 0 doubled.*"), said);
+        assertTrue(said.matches("(?s).*has handed over.*killed member.*"), said);
+        assertTrue(Files.readString(picture).matches("(?s).*member \\d hands over.*member \\d killed.*"));
         assertTrue(DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(picture.toFile())
             .getElementsByTagName("path").getLength() == 3);
         final Matcher folder = FOLDER.matcher(said);

@@ -52,7 +52,7 @@ public final class ControlPort implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ControlPort.class);
 
     /** What an operator can request. */
-    public enum Action { STATE, RESTART, KILL, REPLACE, RECORDINGS, RECEIVE_BACKUP, STOP, RESTORE }
+    public enum Action { STATE, RESTART, KILL, REPLACE, RECORDINGS, RECEIVE_BACKUP, STOP, RESTORE, HANDOVER }
 
     /** Executes the commands of authenticated operators, each on its own thread. */
     public interface Listener {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -169,6 +170,16 @@ public final class RemoteMembers {
         replace(member, TIMEOUT_MS);
     }
 
+    /** Number of members. */
+    public int count() {
+        return endpoints.memberCount();
+    }
+
+    /** Lets the leader hand over to a member, or to any. */
+    public void handOver(final int leader, final OptionalInt successorId) {
+        call(leader, ControlPort.Action.HANDOVER, TIMEOUT_MS, out -> out.writeInt(successorId.orElse(-1)), MemberState::read);
+    }
+
     /** Terminates the leader without any cleanup, and waits until it is back. */
     public void killLeader() {
         final int leader = awaitLeader(member -> true);
@@ -244,9 +255,9 @@ public final class RemoteMembers {
         progress.step("member " + member + " is active with version " + after.version());
     }
 
-    /** Waits for the end of an election, as after the leader was stopped. */
-    public void awaitLeader() {
-        awaitLeader(state -> true);
+    /** Waits for the end of an election, as after the leader was stopped, and returns the leader. */
+    public int awaitLeader() {
+        return awaitLeader(state -> true);
     }
 
     private int awaitLeader(final Predicate<MemberState> condition) {

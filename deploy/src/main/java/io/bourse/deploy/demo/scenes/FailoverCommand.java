@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -27,9 +28,9 @@ import static io.bourse.config.ClusterOptions.requireRange;
 /** {@code ./bourse demo failover}. */
 @Command(
     name = "failover", mixinStandardHelpOptions = true,
-    description = "Starts a cluster of three members in a temporary folder, sends orders, kills the leader repeatedly, and " +
-        "charts the effect on clients. Finally every acknowledged order is looked up in PostgreSQL. Exit code 1 if one is lost " +
-        "or duplicated.")
+    description = "Starts a cluster of three members in a temporary folder, sends orders, and lets the leader hand over " +
+        "and crash in turn. It charts the effect on clients, and looks up every acknowledged order in PostgreSQL. The exit " +
+        "code is 1 if one is lost or duplicated.")
 public final class FailoverCommand implements Callable<Integer> {
     private static final String MARKET = "SOL_USDC";
     private static final int KILLS_MAX = 20;
@@ -44,7 +45,7 @@ public final class FailoverCommand implements Callable<Integer> {
     private static final long LAST_KILL_NS = TimeUnit.SECONDS.toNanos(3);
 
     @Option(names = "--kills", defaultValue = "3", paramLabel = "N",
-        description = "Number of leader kills, 1 to " + KILLS_MAX + ". Default: ${DEFAULT-VALUE}")
+        description = "Number of leader kills, each after a handover, 1 to " + KILLS_MAX + ". Default: ${DEFAULT-VALUE}")
     private int kills;
 
     @Option(names = "--interval", defaultValue = "20", paramLabel = "SECONDS", description = "Time between kills, "
@@ -72,10 +73,17 @@ public final class FailoverCommand implements Callable<Integer> {
         final FailoverView view = new FailoverView(
             load.acknowledgements(), System.nanoTime() + WARM_UP_NS, kills * intervalSeconds, rate);
         final LeaderKills leaders = new LeaderKills(folder, cluster, load.acknowledgements(), view::event);
+        final Handovers handovers = new Handovers(folder, cluster, load.acknowledgements(), view::event);
         while (load.isRunning()) {
             leaders.look();
-            if (leaders.areAllWell() && isKillDue(leaders.kills().size(), view.elapsedNs())) {
-                leaders.kill();
+            handovers.look();
+            final boolean isHandoverNext = handovers.all().size() == leaders.kills().size();
+            if (leaders.areAllWell() && handovers.isOver() && isDue(leaders.kills().size(), isHandoverNext, view.elapsedNs())) {
+                if (isHandoverNext) {
+                    handovers.handOver(leaders.leader());
+                } else {
+                    leaders.kill();
+                }
             }
             view.show(leaders.leader());
             Thread.sleep(LOOK_INTERVAL_MS);
@@ -88,7 +96,7 @@ public final class FailoverCommand implements Callable<Integer> {
             throw new StartupException(isStored ? "no leader was killed, since the members were never healthy"
                 : "PostgreSQL does not have all events after " + STORED_TIMEOUT_MS / 1000 + " s");
         }
-        return report(view, leaders, load);
+        return report(view, leaders, handovers.all(), load);
     }
 
     private void requireSane() {
@@ -101,10 +109,11 @@ public final class FailoverCommand implements Callable<Integer> {
         }
     }
 
-    /** Kills are evenly spaced; the first is due after half an interval. */
-    private boolean isKillDue(final int done, final long elapsedNs) {
+    /** Each interval has a handover after its first quarter, and a kill after its half. */
+    private boolean isDue(final int interval, final boolean isHandover, final long elapsedNs) {
         final long intervalNs = TimeUnit.SECONDS.toNanos(intervalSeconds);
-        return done < kills && elapsedNs >= intervalNs * (2L * done + 1) / 2 && elapsedNs < intervalNs * kills - LAST_KILL_NS;
+        final long dueNs = intervalNs * interval + intervalNs / (isHandover ? 4 : 2);
+        return interval < kills && elapsedNs >= dueNs && elapsedNs < intervalNs * kills - LAST_KILL_NS;
     }
 
     /** Whether PostgreSQL has stored all events of the leader. It lags slightly behind the members. */
@@ -113,7 +122,8 @@ public final class FailoverCommand implements Callable<Integer> {
         return MemberCounters.read(folder.aeron("member-" + leader)).filter(it -> it.eventPosition() <= stored).isPresent();
     }
 
-    private int report(final FailoverView view, final LeaderKills leaders, final SteadyLoad load)
+    private int report(
+        final FailoverView view, final LeaderKills leaders, final List<Handovers.Handover> handovers, final SteadyLoad load)
         throws IOException, SQLException {
         final Comparison orders = load.compareWithPostgres();
         final Acknowledgements.Summary all = view.whole();
@@ -123,11 +133,13 @@ public final class FailoverCommand implements Callable<Integer> {
             FailoverChart.times(leaders.kills().size()), rate);
         System.out.println("  next leader after                " + times(leaders, LeaderKills.Kill::electionNs));
         System.out.println("  orders acknowledged again after  " + times(leaders, LeaderKills.Kill::gapNs));
+        System.out.println("  pause of a handover instead      " +
+            handovers.stream().map(it -> LeaderKills.seconds(it.pauseNs())).collect(Collectors.joining("  ")));
         System.out.println("  longest time without any         " + LeaderKills.seconds(view.longestGapNs()));
         System.out.printf(Locale.ROOT, "  answers after                    %.1f ms (median)%n", all.medianNs() / 1e6);
         System.out.printf("  requests refused                 %d%n", load.acknowledgements().refused());
         System.out.println("  in PostgreSQL                    " + verdict);
-        Files.writeString(picture, FailoverChart.svg(view, leaders.kills(), verdict));
+        Files.writeString(picture, FailoverChart.svg(view, leaders.kills(), handovers, verdict));
         System.out.println("  picture                          " + picture);
         return orders.lost() == 0 && orders.doubled() == 0 ? 0 : 1;
     }

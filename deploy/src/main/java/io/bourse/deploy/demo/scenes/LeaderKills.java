@@ -143,7 +143,7 @@ final class LeaderKills {
 
     /** Formats a duration in seconds. */
     static String seconds(final long ns) {
-        return String.format(Locale.ROOT, "%.1f s", ns / 1e9);
+        return String.format(Locale.ROOT, "%.2f s", ns / 1e9);
     }
 
     private long logPosition(final int member) {

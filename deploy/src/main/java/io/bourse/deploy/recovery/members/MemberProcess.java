@@ -15,13 +15,14 @@ import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.node.ClusterNode;
 import io.bourse.node.DiskSpace;
 import io.bourse.node.NodeOptions;
+import io.bourse.node.election.HandoverOutcome;
+import io.bourse.node.election.HandoverToggle;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordingTransfer;
 import io.bourse.service.ApplicationVersion;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
-import org.agrona.CloseHelper;
 import org.agrona.SemanticVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -120,6 +122,7 @@ public final class MemberProcess {
             case RECEIVE_BACKUP -> receiveBackup(content);
             case STOP -> stop();
             case RESTORE -> restore();
+            case HANDOVER -> handOver(content.readInt());
             case KILL -> afterAnswer(() -> Runtime.getRuntime().halt(KILLED));
             default -> {
                 // Only the state is requested.
@@ -163,7 +166,20 @@ public final class MemberProcess {
         final ClusterNode member = node;
         isStopped = true;
         node = null;
-        CloseHelper.close(member);
+        if (member != null) {
+            member.leave();
+        }
+    }
+
+    /** @param successorId negative for any follower */
+    private void handOver(final int successorId) {
+        final ClusterNode member = node;
+        final HandoverOutcome outcome = member == null ? HandoverOutcome.NOT_LEADER : HandoverToggle.request(
+            Path.of(member.aeronDirectoryName()), successorId < 0 ? OptionalInt.empty() : OptionalInt.of(successorId),
+            member::isRunning);
+        if (outcome != HandoverOutcome.DONE) {
+            throw new StartupException(outcome.text());
+        }
     }
 
     /** Replaces the folder by the backup that was received. */
