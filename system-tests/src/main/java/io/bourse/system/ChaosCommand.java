@@ -91,7 +91,7 @@ final class ChaosCommand implements Callable<Integer> {
         description = "Orders that must be acknowledged before each fault; with fewer the run fails. Default: ${DEFAULT-VALUE}")
     private int acknowledgedPerFault;
 
-    @Option(names = "--leader-timeout", paramLabel = "MS", defaultValue = "1000",
+    @Option(names = "--leader-timeout", paramLabel = "MS", defaultValue = "600",
         description = "Leader timeout of all members; see their --help. Default: ${DEFAULT-VALUE}")
     private int leaderTimeoutMs;
 

@@ -114,6 +114,10 @@ final class ChaosExchange implements AutoCloseable {
         return folder;
     }
 
+    static Path aeronFolder(final String member) {
+        return Path.of("/dev/shm", "chaos-" + member);
+    }
+
     Path memberFolder(final String member) {
         return folder.resolve(member);
     }
@@ -218,7 +222,7 @@ final class ChaosExchange implements AutoCloseable {
 
     /** Counters of a running member. Stale counters of a previous process are ignored. */
     Optional<MemberCounters> counters(final String member) {
-        final Path aeron = Path.of("/dev/shm", "chaos-" + member);
+        final Path aeron = aeronFolder(member);
         try {
             final ChaosProcess process = processes.get(member);
             final boolean isOwn = process.isAlive() &&
@@ -359,7 +363,7 @@ final class ChaosExchange implements AutoCloseable {
             folder.resolve("redis").toString()));
         for (final String member : MEMBERS) {
             java(member, "io.bourse.node.ClusterNode", "--member-id=" + member.substring(1),
-                "--data-dir=" + memberFolder(member), "--aeron-dir=/dev/shm/chaos-" + member,
+                "--data-dir=" + memberFolder(member), "--aeron-dir=" + aeronFolder(member),
                 "--cluster-key-file=" + secrets.clusterKeyFile(), "--durability=" + durability,
                 "--leader-timeout=" + leaderTimeoutMs, "--background-snapshots-from=0");
         }

@@ -72,7 +72,8 @@ final class ChaosFaults {
             case POWER_LOSS -> ChaosDisk.canLosePower();
             case DISK_ERROR -> Files.exists(Path.of("/usr/lib/fiu/fiu_posix_preload.so"));
             case ISOLATE_LEADER, ISOLATE_FOLLOWER, ISOLATE_GATEWAY, MUTE_LEADER, DEAFEN_LEADER, MUTE_FOLLOWER, PARTIAL_PARTITION,
-                LOSS, DUPLICATES -> ChaosNetwork.hasRules();
+                LOSS, DUPLICATES, ISOLATE_IN_HANDOVER -> ChaosNetwork.hasRules();
+            case DELAYED_HANDOVER, DELAYED_KILL -> ChaosNetwork.hasRules() && DelayLine.isPossible();
             default -> true;
         };
     }
@@ -105,6 +106,8 @@ final class ChaosFaults {
             case KILL_IN_TRANSACTION -> killInTransaction();
             case KILL_IN_SNAPSHOT -> killInSnapshot();
             case KILL_AFTER_SNAPSHOT -> killAfterSnapshot();
+            case HAND_OVER, STOP_LEADER, STOP_GATEWAY, KILL_IN_HANDOVER, ISOLATE_IN_HANDOVER, DELAYED_HANDOVER, DELAYED_KILL ->
+                new ChaosMaintenance(exchange, random, violations::add).inject(kind, leader(), follower());
             default -> kind.ordinal() >= FaultKind.DISK_FULL.ordinal() ? injectDisk(kind) : injectNetwork(kind);
         };
     }

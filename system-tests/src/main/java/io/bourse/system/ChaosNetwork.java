@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A virtual network with one host per process, inside the namespaces of {@code ./bourse chaos}. The addresses are from the
@@ -27,7 +28,8 @@ final class ChaosNetwork {
     private static final Path NAMESPACES = Path.of("/run/netns");
 
     private final Map<String, String> addresses = new LinkedHashMap<>();
-    private final List<String> doubledPorts = new ArrayList<>();
+    private final List<String> divertedPorts = new ArrayList<>();
+    private DelayLine delayLine;
 
     /** Creates the bridge without hosts. */
     ChaosNetwork() {
@@ -105,18 +107,17 @@ final class ChaosNetwork {
 
     /** Duplicates a percentage of the packets between these hosts. */
     void duplicate(final List<String> hosts, final int percent) {
-        Shell.line("nft add table netdev chaos");
-        for (final String from : hosts) {
-            Shell.run("nft", "add chain netdev chaos " + from + " { type filter hook ingress device \"" + port(from) +
-                "\" priority 0; policy accept; }");
-            for (final String to : hosts) {
-                if (!to.equals(from)) {
-                    Shell.run("nft", "add rule netdev chaos " + from + " ip daddr " + address(to) +
-                        " numgen random mod 100 < " + percent + " dup to \"" + port(to) + "\"");
-                }
-            }
+        divert(hosts, to -> "numgen random mod 100 < " + percent + " dup to \"" + port(to) + "\"");
+    }
+
+    /** Sends the packets between these hosts through the {@link DelayLine}. */
+    void delay(final List<String> hosts) {
+        if (delayLine == null) {
+            delayLine = new DelayLine();
+            Shell.line("ip link set " + DelayLine.DEVICE + " master br0 up");
+            Shell.line("bridge link set dev " + DelayLine.DEVICE + " learning off flood off mcast_flood off bcast_flood off");
         }
-        doubledPorts.addAll(hosts);
+        divert(hosts, _ -> "fwd to \"" + DelayLine.DEVICE + "\"");
     }
 
     void link(final String host, final boolean isUp) {
@@ -128,11 +129,26 @@ final class ChaosNetwork {
         if (hasRules()) {
             HOOKS.forEach(hook -> Shell.line("nft flush chain " + TABLE + " " + hook));
         }
-        if (!doubledPorts.isEmpty()) {
+        if (!divertedPorts.isEmpty()) {
             Shell.line("nft delete table netdev chaos");
-            doubledPorts.clear();
+            divertedPorts.clear();
         }
         addresses.keySet().forEach(host -> link(host, true));
+    }
+
+    /** Applies a statement, which depends on the receiver, to the packets between these hosts before they reach the bridge. */
+    private void divert(final List<String> hosts, final UnaryOperator<String> statement) {
+        Shell.line("nft add table netdev chaos");
+        for (final String from : hosts) {
+            Shell.run("nft", "add chain netdev chaos " + from + " { type filter hook ingress device \"" + port(from) +
+                "\" priority 0; policy accept; }");
+            for (final String to : hosts) {
+                if (!to.equals(from)) {
+                    Shell.run("nft", "add rule netdev chaos " + from + " ip daddr " + address(to) + " " + statement.apply(to));
+                }
+            }
+        }
+        divertedPorts.addAll(hosts);
     }
 
     private static void rule(final String hook, final String rule) {

@@ -52,6 +52,13 @@ final class ChaosTest {
     }
 
     @Test
+    @Tag("gate")
+    void shouldKeepEveryPromiseWhenHandoversAreDisturbed() throws IOException, InterruptedException {
+        final List<String> kinds = List.of("stop-leader", "kill-in-handover", "isolate-in-handover", "delayed-handover");
+        check("handovers", Seeds.seed(), kinds.size(), "--kinds", String.join(",", kinds));
+    }
+
+    @Test
     void shouldKeepEveryPromiseUnderFaultsOfAllKinds() throws IOException, InterruptedException {
         check("all-kinds", Seeds.seed(), 12);
     }
