@@ -39,8 +39,8 @@ final class PausesCommandTest {
         assertEquals(List.of("growth", "snapshot", "failover"), events.propertyStream().map(Map.Entry::getKey).toList());
         assertEquals(events.at("/snapshot/empty"), events.at("/growth/empty"));
         assertTrue(events.at("/snapshot/large/slowestMs").asDouble() > 0, events::toString);
-        // The members wait for the leader's timeout of a second, so the benchmark must see that pause.
-        assertTrue(events.at("/failover/large/slowestMs").asDouble() > 900, events::toString);
+        // The members wait for the leader's timeout of 600 ms, so the benchmark must see that pause.
+        assertTrue(events.at("/failover/large/slowestMs").asDouble() > 540, events::toString);
         assertTrue(events.at("/failover/large/elections").asInt() >= 1, events::toString);
         assertTrue(Files.readString(plot).contains("with 5,000 accounts"));
     }

@@ -39,6 +39,9 @@ public final class FailoverCommand implements Callable<Integer> {
         description = "The built source tree of another release, which is measured first as the reference.")
     private Path release;
 
+    @Option(names = "--script", defaultValue = "${sys:bourse.root:-.}/bourse", hidden = true)
+    private Path script;
+
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5",
         description = "How often each event happens. Default: ${DEFAULT-VALUE}")
     private int runs;
@@ -61,8 +64,9 @@ public final class FailoverCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         validate();
         final Progress progress = new Progress(System.err);
-        final Optional<Series> reference = release == null ? Optional.empty() : Optional.of(measure(release, progress));
-        final Series current = measure(Path.of(System.getProperty("bourse.root", ".")), progress);
+        final Optional<Series> reference =
+            release == null ? Optional.empty() : Optional.of(measure(release.resolve("bourse"), progress));
+        final Series current = measure(script, progress);
         final FailoverReport report = new FailoverReport(current, reference);
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
@@ -76,8 +80,8 @@ public final class FailoverCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Series measure(final Path tree, final Progress progress) throws IOException, InterruptedException {
-        try (MeasuredExchange exchange = new MeasuredExchange(tree.resolve("bourse"), null)) {
+    private Series measure(final Path measured, final Progress progress) throws IOException, InterruptedException {
+        try (MeasuredExchange exchange = new MeasuredExchange(measured, null)) {
             final String name = exchange.version();
             progress.step("starting " + name + " in " + exchange.folder().root());
             exchange.start(FailoverRun.GATEWAYS);

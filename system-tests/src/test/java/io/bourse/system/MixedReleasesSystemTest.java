@@ -1,0 +1,76 @@
+package io.bourse.system;
+
+import io.bourse.client.rest.RestClient;
+import io.bourse.system.ExchangeProcess.CommandResult;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.time.Duration;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The leader crashes at each stage of a rolling upgrade from 0.11.0, and hands over when that is complete. */
+@Timeout(600)
+@Tag("gate")
+@Order(ExchangeProcess.MANY_PROCESSES)
+final class MixedReleasesSystemTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+    @Test
+    void shouldElectALeaderThatTheMajorityCanFollow() {
+        try (ExchangeProcess exchange = ExchangeProcess.cluster("mixed-releases")) {
+            // A busy machine must cause no election of its own.
+            exchange.run(List.of("bash", Release.V0_11_0.tree().resolve("bourse").toString(), "cluster", "up", "--no-demo",
+                "--durability=process", "--leader-timeout=3000", "--data=" + exchange.data(),
+                "--http-port=" + exchange.httpPort(), "--cluster-port-base=" + exchange.clusterPortBase())).ok();
+            final int first = leader(exchange);
+            final int upgraded = (first + 1) % 3;
+            final int earlier = (first + 2) % 3;
+            cluster(exchange, "kill", upgraded).ok();
+            startUpgraded(exchange, upgraded);
+            assertRefused("cannot hand over", cluster(exchange, "handover", "--to=" + upgraded));
+
+            cluster(exchange, "kill", first).ok();
+            assertEquals(earlier, leader(exchange), "the member of the earlier release would stop under the upgraded one");
+            startUpgraded(exchange, first);
+
+            cluster(exchange, "kill", earlier).ok();
+            final int third = leader(exchange);
+            assertRefused("does not run", cluster(exchange, "handover", "--to=" + earlier));
+            startUpgraded(exchange, earlier);
+
+            assertRefused("there is no member 3", cluster(exchange, "handover", "--to=3"));
+            assertTrue(cluster(exchange, "handover", "--to=" + third).ok().output().contains("leads already"));
+            cluster(exchange, "handover", "--to=" + earlier).ok();
+            assertEquals(earlier, leader(exchange));
+        }
+    }
+
+    private static void startUpgraded(final ExchangeProcess exchange, final int member) {
+        cluster(exchange, "start", member).ok();
+        Await.until("member " + member + " to follow", PATIENCE,
+            () -> ClusterStatus.members(exchange, "role").get(member).equalsIgnoreCase("follower"));
+    }
+
+    /** The leader, once it has executed a command. */
+    private static int leader(final ExchangeProcess exchange) {
+        ClusterStatus.leader(exchange);
+        exchange.awaitReady();
+        RestClient.anonymous(exchange.url()).newUser();
+        return Integer.parseInt(ClusterStatus.leader(exchange).substring("member-".length()));
+    }
+
+    private static CommandResult cluster(final ExchangeProcess exchange, final String command, final Object argument) {
+        return exchange.bourse("cluster", command, argument.toString(), "--data=" + exchange.data());
+    }
+
+    private static void assertRefused(final String reason, final CommandResult result) {
+        assertNotEquals(0, result.exitCode(), result::output);
+        assertTrue(result.output().contains(reason), result::output);
+    }
+}
