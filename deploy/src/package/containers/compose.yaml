@@ -7,7 +7,7 @@ x-role: &role
   image: bourse:0.12.0
   build: {context: .., dockerfile: containers/Containerfile}
   restart: unless-stopped
-  stop_grace_period: 30s
+  stop_grace_period: 60s
   read_only: true
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']

@@ -166,6 +166,10 @@
   <sbe:message name="Logout" id="5" description="From the client: ends the connection; the effect is the same as that of a lost connection. From the gateway: the reason why it closes the connection">
     <field name="code" id="1" type="SessionCode"/>
   </sbe:message>
+  <sbe:message name="MoveRequest" id="6" description="From a gateway that drains: log on at another gateway, and only then close this connection. Requests are still executed meanwhile">
+    <field name="remainingMs" id="1" type="int32" description="After this time, the gateway responds to the requests that it has accepted and sends Logout GATEWAY_STOPS"/>
+    <field name="graceMs" id="2" type="int32" description="The time from that Logout until cancel on disconnect, unless disconnectGraceMs is longer"/>
+  </sbe:message>
 
   <!-- ======== requests ======== -->
 

@@ -58,6 +58,8 @@ spec:
       annotations: {bourse/configuration: {{ ($.Files.Glob (printf "hosts/%s-*.%s/**" $name $name)).AsSecrets | sha256sum | quote }}}
     spec:
       {{- include "bourse.pod" $context | nindent 6 }}
+      # A gateway drains for at most twice its drain-seconds, and 24 seconds more.
+      terminationGracePeriodSeconds: 60
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname

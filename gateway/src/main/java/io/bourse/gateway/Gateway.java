@@ -81,9 +81,12 @@ public final class Gateway implements AutoCloseable {
     /** A host for so few event loops has no cores to spare, and passing requests between threads would only cost time. */
     private static final int SMALL_HOST_LOOPS_MAX = 2;
     private static final long STOP_MS = 1_000;
+    /** What a JVM exits with after SIGTERM. */
+    private static final int EXIT_TERMINATED = 143;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private ClientSessions clients;
+    private Drain drain;
     private DedicatedCores cores;
     /** Null if the cluster agent and the media driver have threads of their own. */
     private ClusterLoop clusterLoop;
@@ -133,7 +136,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Runs a gateway. Exit codes: 0 after a shutdown signal, 1 if it cannot start, 2 if its options are invalid or ask for a
+     * Runs a gateway. SIGTERM lets it {@link #drain} before it stops, and SIGINT or a second SIGTERM stops it at once.
+     * Exit codes: 0 after a shutdown signal, 1 if it cannot start, 2 if its options are invalid or ask for a
      * demo of a real exchange, and 3 if it has permanently lost the connection to the cluster. In the last case there is nothing
      * to clean up, so the process halts at once.
      */
@@ -160,6 +164,7 @@ public final class Gateway implements AutoCloseable {
                 isRefused.set(true);
                 barrier.signal();
             })) {
+            TermSignal.handle(gateway::drain, () -> System.exit(EXIT_TERMINATED));
             barrier.await();
             LOG.info("gateway at port {} stops", gateway.port());
         }
@@ -183,6 +188,12 @@ public final class Gateway implements AutoCloseable {
         return fixPort;
     }
 
+    /** Moves the clients to other gateways, and returns when that is complete. Afterwards the gateway can only be closed. */
+    public void drain() {
+        drain.run();
+    }
+
+    /** Stops at once, without a {@link #drain}. */
     @Override
     public void close() {
         while (!opened.isEmpty()) {
@@ -260,7 +271,9 @@ public final class Gateway implements AutoCloseable {
         final HttpServer server =
             open(HttpServer.start(loops, address, router, origins, webSockets, options.connectionsPerAddress(),
                 options.proxies(), tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));
-        port = server.port();
+        drain = open(new Drain(options.drainMs(), clients, wiring::onDrain,
+            withinMs -> router.wasUsed(withinMs) || webSockets.hasSessions()));
+        port = drain.addHttpPort(server.listeningPort());
         openClientPorts(options, address, wiring, loops, cluster.requests(), authenticator, catalogue);
         if (options.operatorAddress() != null) {
             openOperatorPort(options, cluster, wiring, kind, loops);
@@ -287,6 +300,7 @@ public final class Gateway implements AutoCloseable {
         final HttpServer server = open(HttpServer.startForOperators(loops, options.operatorAddress(), router, origins,
             options.connectionsPerAddress(), options.proxies(),
             tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));
+        drain.addHttpPort(server.listeningPort());
         LOG.info("the operator's page is at {}:{}", options.operatorAddress().getHostString(), server.port());
     }
 
@@ -310,14 +324,14 @@ public final class Gateway implements AutoCloseable {
             // The handshakes of TLS would delay the cluster agent.
             final EventLoopGroup shared = clusterLoop == null || tls != null ? loops : clusterLoop.group();
             final EventLoopGroup binaryLoops = own.isEmpty() ? shared : openLoops(EventLoops.spinning(own, "gateway-binary"));
-            binaryPort =
+            binaryPort = drain.addSessionPort(
                 open(new BinaryServer(clients, binaryLoops, cluster, authenticator, catalogue, wiring.futuresTransfers(),
                 options.binaryRequestsPerSecond(), new InetSocketAddress(address.getAddress(), options.binaryPort()),
-                options.connectionsPerAddress(), tls)).port();
+                options.connectionsPerAddress(), tls)).port());
         }
         if (options.fixPort() >= 0) {
-            fixPort = open(wiring.fixServer(clients).listen(loops,
-                new InetSocketAddress(address.getAddress(), options.fixPort()), options.connectionsPerAddress(), tls)).port();
+            fixPort = drain.addSessionPort(open(wiring.fixServer(clients).listen(loops,
+                new InetSocketAddress(address.getAddress(), options.fixPort()), options.connectionsPerAddress(), tls)).port());
         }
     }
 

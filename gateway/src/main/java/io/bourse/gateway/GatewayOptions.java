@@ -27,6 +27,7 @@ public final class GatewayOptions extends ClientOptions {
     private static final int WEIGHT_PER_MINUTE = 30_000;
     private static final int ORDERS_PER_10_SECONDS = 1_000;
     private static final int DEMO_SIGN_UPS = 10_000;
+    private static final int DRAIN_SECONDS_MAX = 120;
     private static final int CORES_MAX = 10;
     private static final int EVENT_LOOPS_MAX = 64;
     private static final int ADDRESS_DELAY_HOURS_MAX = 1_000;
@@ -127,6 +128,12 @@ public final class GatewayOptions extends ClientOptions {
         description = "Connections that one client address may have. Default: ${DEFAULT-VALUE}")
     private int connectionsPerAddress;
 
+    @Option(names = "--drain-seconds", defaultValue = "10", paramLabel = "SECONDS",
+        description = "After SIGTERM, the time for the load balancer to notice, and then again for clients to log on at " +
+            "another gateway before their orders are cancelled. 0 stops at once, and the most is " + DRAIN_SECONDS_MAX +
+            ". Default: ${DEFAULT-VALUE}")
+    private int drainSeconds;
+
     @Option(names = "--trusted-proxies", split = ",", defaultValue = "", paramLabel = "NETWORK",
         description = "Reverse proxies trusted to report client addresses (--proxy-header), such as 10.0.0.0/24, separated by " +
             "commas. Default: none")
@@ -196,6 +203,10 @@ public final class GatewayOptions extends ClientOptions {
         return read(new GatewayOptions(), arguments);
     }
 
+    int drainMs() {
+        return drainSeconds * 1_000;
+    }
+
     int eventLoops() {
         return eventLoops;
     }
@@ -218,6 +229,7 @@ public final class GatewayOptions extends ClientOptions {
                 "--report-memory must be a power of two from 1 to 1024 megabytes, not " + reportMegabytes);
         }
         requireRange("--connections-per-address", connectionsPerAddress, 1, Integer.MAX_VALUE, "");
+        requireRange("--drain-seconds", drainSeconds, 0, DRAIN_SECONDS_MAX, "s");
         requireRange("--address-delay", addressDelayHours, 0, ADDRESS_DELAY_HOURS_MAX, "h");
         requireRange("--sign-ups-per-hour", signUpsPerHour, 0, Integer.MAX_VALUE, "");
         requireRange("--request-weight-per-minute", weightPerMinute, 0, Integer.MAX_VALUE, "");

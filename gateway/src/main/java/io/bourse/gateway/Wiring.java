@@ -237,6 +237,10 @@ public final class Wiring {
             Product.PERPETUAL);
     }
 
+    void onDrain() {
+        status.onDrain();
+    }
+
     FixServer fixServer(final ClientSessions clients) {
         return new FixServer(cluster, catalogue, storedOrders, history, workers, authenticator, readYourWrites, clients,
             futuresTransfers,

@@ -44,7 +44,7 @@ final class OptionRangesSystemTest {
         range("binary-requests-per-second", 1, 1_000_000), range("report-memory", 1, 1_024), range("address-delay", 0, 1_000),
         range("connections-per-address", 1, MAX), range("request-weight-per-minute", 1, MAX),
         range("orders-per-10-seconds", 1, MAX), range("sign-ups-per-hour", 1, MAX), range("batch-events", 1, 262_144),
-        range("commit-interval-ms", 0, 1_000), range("event-loops", 1, 64),
+        range("commit-interval-ms", 0, 1_000), range("event-loops", 1, 64), range("drain-seconds", 0, 120),
         range("background-snapshots-from", 0, 1_000_000_000));
 
     @Test

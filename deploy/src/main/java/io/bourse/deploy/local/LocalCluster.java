@@ -33,6 +33,10 @@ public final class LocalCluster {
     private static final long SERVERS_TIMEOUT_MS = 90_000;
     private static final long READY_TIMEOUT_MS = 180_000;
     private static final long STOP_TIMEOUT_MS = 15_000;
+    /** Longer than the drain of a gateway with its default options. */
+    private static final long DRAIN_TIMEOUT_MS = 60_000;
+    /** The system merges a signal with an equal one that is still pending. */
+    private static final long SECOND_SIGNAL_MS = 50;
     private static final long START_TIMEOUT_MS = 15_000;
 
     private final DataFolder folder;
@@ -138,9 +142,9 @@ public final class LocalCluster {
             + folder.root() + " brings it back");
     }
 
-    /** Stops a process gracefully. */
+    /** Stops a process gracefully. A gateway drains first. */
     public void stopOne(final String name) {
-        stop(role(name));
+        stop(role(name), name.startsWith(RoleConfiguration.GATEWAY) ? DRAIN_TIMEOUT_MS : STOP_TIMEOUT_MS, false);
     }
 
     private String nameOf(final String which) {
@@ -264,13 +268,23 @@ public final class LocalCluster {
             .filter(role -> role.end().filter(RoleExit::hasFailed).isPresent()).findFirst();
     }
 
+    /** Stops a process with the whole exchange. The clients of a gateway have nowhere to move, so it does not drain. */
     private boolean stop(final RoleProcess role) {
+        return stop(role, STOP_TIMEOUT_MS, role.name().startsWith(RoleConfiguration.GATEWAY));
+    }
+
+    private boolean stop(final RoleProcess role, final long timeoutMs, final boolean skipsDrain) {
         role.dismiss();
         final Optional<ProcessHandle> process = role.process();
         process.ifPresent(running -> {
-            final boolean isClean = Processes.end(running, "TERM", STOP_TIMEOUT_MS);
+            if (skipsDrain) {
+                // A second SIGTERM ends a drain. SIGINT would not do: a process that a script has started may ignore it.
+                running.destroy();
+                Processes.pause(SECOND_SIGNAL_MS);
+            }
+            final boolean isClean = Processes.end(running, "TERM", timeoutMs);
             progress.step(role.name() + (isClean ? " stopped" : " killed, since it did not stop within "
-                + STOP_TIMEOUT_MS / 1000 + " s"));
+                + timeoutMs / 1000 + " s"));
         });
         role.pidFile().delete();
         return process.isPresent();

@@ -18,6 +18,7 @@ import io.bourse.trading.InstrumentStatusEncoder;
 import io.bourse.trading.LogonAckEncoder;
 import io.bourse.trading.LogonRejectEncoder;
 import io.bourse.trading.LogoutEncoder;
+import io.bourse.trading.MoveRequestEncoder;
 import io.bourse.trading.OpenOrderEncoder;
 import io.bourse.trading.OrderType;
 import io.bourse.trading.QueryDoneEncoder;
@@ -157,6 +158,12 @@ final class AnswerPublisher implements Subscriptions.Output {
 
     void logout(final SessionCode code) {
         logout.wrapAndApplyHeader(frame.begin(LogoutEncoder.BLOCK_LENGTH), Frame.BODY, frame.header()).code(code);
+        write(frame.length());
+    }
+
+    void moveRequest(final int remainingMs, final int graceMs) {
+        new MoveRequestEncoder().wrapAndApplyHeader(frame.begin(MoveRequestEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
+            .remainingMs(remainingMs).graceMs(graceMs);
         write(frame.length());
     }
 

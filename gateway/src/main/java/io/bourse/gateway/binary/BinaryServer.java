@@ -55,8 +55,8 @@ public final class BinaryServer implements AutoCloseable {
     }
 
     /** TCP port of the server. */
-    public int port() {
-        return port.number();
+    public ListeningPort port() {
+        return port;
     }
 
     @Override

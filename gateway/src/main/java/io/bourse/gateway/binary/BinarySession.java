@@ -10,6 +10,7 @@ import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.gateway.session.Subscriptions;
 import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.DrainStep;
 import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.bourse.trading.LogonDecoder;
@@ -64,6 +65,8 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     private RequestGate gate;
     private Queries queries;
     private Subscriptions subscriptions;
+    /** Null unless the gateway drains. */
+    private DrainStep drainStep;
 
     BinarySession(final BinaryServer server, final RequestAdapter requests) {
         this.server = server;
@@ -88,6 +91,11 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     boolean isLoggedOn() {
         return state == State.ACTIVE;
+    }
+
+    /** A client that is being sent away gets no refusals: it sends the later requests again at its next gateway. */
+    boolean takesRequests() {
+        return !(drainStep instanceof DrainStep.SendAway);
     }
 
     RequestGate gate() {
@@ -196,6 +204,33 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         }
     }
 
+    // ---- the drain
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext ctx, final Object event) {
+        if (event instanceof final DrainStep step) {
+            drainStep = step;
+            askToMove();
+        }
+        if (event instanceof final DrainStep.SendAway away) {
+            away.afterResponses(ctx.channel(), this::isAllAnswered, () -> {
+                graceMs = Math.max(graceMs, away.moveMs());
+                logout(SessionCode.GATEWAY_STOPS);
+            });
+        }
+    }
+
+    private void askToMove() {
+        if (drainStep instanceof final DrainStep.Leave leave && state == State.ACTIVE) {
+            answers.moveRequest(leave.remainingMs(), leave.moveMs());
+            answers.flush();
+        }
+    }
+
+    private boolean isAllAnswered() {
+        return state == State.CONNECTED || state == State.ACTIVE && gate.isAllAnswered() && !queries.isQuerying();
+    }
+
     // ---- logon
 
     void onLogon(final LogonDecoder logon) {
@@ -288,6 +323,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             this::watch, intervalNs - Math.floorMod(heardNs, intervalNs), intervalNs, TimeUnit.NANOSECONDS);
         answers.logonAck(executedRequest, nextReport, newestReport, accountId, server.requestsPerSecond(),
             server.clients().retainedSinceNs());
+        askToMove();
         pump();
     }
 

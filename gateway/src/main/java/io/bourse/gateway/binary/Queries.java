@@ -53,6 +53,10 @@ final class Queries {
         return instrument != null && instrument.isPerpetual() ? wantsPerpetuals : wantsInstruments;
     }
 
+    boolean isQuerying() {
+        return isQuerying;
+    }
+
     void onFuturesEntry(final FuturesEntry entry) {
         if (wantsPositions) {
             positionUpdates.add(entry);

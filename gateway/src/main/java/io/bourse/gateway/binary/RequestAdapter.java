@@ -63,10 +63,12 @@ final class RequestAdapter {
     void onMessage(final BinarySession session, final DirectBuffer message) {
         if (header.wrap(message, 0).templateId() == LogonDecoder.TEMPLATE_ID) {
             session.onLogon(logon.wrapAndApplyHeader(message, 0, header));
-        } else if (session.isLoggedOn()) {
-            onRequest(session, message, header.blockLength(), header.version());
-        } else {
+        } else if (!session.isLoggedOn()) {
             session.logout(SessionCode.NOT_LOGGED_ON);
+        } else if (header.templateId() == LogoutDecoder.TEMPLATE_ID) {
+            session.logout(SessionCode.LOGGED_OUT);
+        } else if (session.takesRequests()) {
+            onRequest(session, message, header.blockLength(), header.version());
         }
     }
 
@@ -76,7 +78,6 @@ final class RequestAdapter {
             case HeartbeatDecoder.TEMPLATE_ID -> {
                 // Every frame counts as a sign of life, so there is nothing else to do.
             }
-            case LogoutDecoder.TEMPLATE_ID -> session.logout(SessionCode.LOGGED_OUT);
             case NewOrderDecoder.TEMPLATE_ID -> {
                 newOrder.wrap(message, BLOCK, blockLength, version);
                 if (gate.mayRequest(newOrder.request(), newOrder.sendTimeNs(), false)) {

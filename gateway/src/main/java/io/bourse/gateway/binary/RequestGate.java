@@ -31,6 +31,7 @@ final class RequestGate {
     private final RequestBudget queryBudget;
     private RequestTimes times;
     private long lastRequest;
+    private long answeredRequest;
 
     RequestGate(
         final AnswerPublisher answers, final int sessionId, final boolean mayTrade, final long lastRequest,
@@ -39,6 +40,7 @@ final class RequestGate {
         this.answers = answers;
         this.sessionId = sessionId;
         this.lastRequest = lastRequest;
+        answeredRequest = lastRequest;
         final long nowNs = System.nanoTime();
         budget = new RequestBudget(requestsPerSecond, nowNs);
         cancelBudget = new RequestBudget(CANCEL_FACTOR * requestsPerSecond, nowNs);
@@ -82,7 +84,13 @@ final class RequestGate {
         }
     }
 
+    /** Whether the last request that was sent to the cluster has its response. Responses come in order. */
+    boolean isAllAnswered() {
+        return answeredRequest >= lastRequest;
+    }
+
     void onNotSent(final long request) {
+        answeredRequest = Math.max(answeredRequest, request);
         refuse(request, SessionCode.NO_LEADER, NO_LEADER_RETRY_MS);
     }
 
@@ -91,6 +99,7 @@ final class RequestGate {
         if (frame.getShort(Frame.BODY + 2, ByteOrder.LITTLE_ENDIAN) == RequestDoneDecoder.TEMPLATE_ID) {
             if (times != null && frame.getInt(SESSION, ByteOrder.LITTLE_ENDIAN) == sessionId) {
                 final long request = frame.getLong(REQUEST, ByteOrder.LITTLE_ENDIAN);
+                answeredRequest = Math.max(answeredRequest, request);
                 frame.putLong(TIMES, times.sendTimeNs(request), ByteOrder.LITTLE_ENDIAN);
                 frame.putLong(TIMES + 8, times.receivedTimeNs(request), ByteOrder.LITTLE_ENDIAN);
             }

@@ -10,6 +10,7 @@ import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.DrainStep;
 import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.netty.channel.ChannelFutureListener;
@@ -66,6 +67,8 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     private long lastRequest;
     /** Newest report at the time when {@code lastRequest} was the last request. */
     private long reportAtOpen;
+    /** The time that the client has to move to another gateway; 0 unless it was sent away. */
+    private int moveMs;
     private volatile FixSession session;
 
     FixConnection(final FixServer server) {
@@ -140,8 +143,27 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         }
         stored.forEach(each -> server.clients().leave(each, 0));
         if (accountId != 0) {
-            server.clients().leave(this, session == null ? logon.graceMs() : session.graceMs());
+            server.clients().leave(this, Math.max(moveMs, session == null ? logon.graceMs() : session.graceMs()));
         }
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext ctx, final Object event) {
+        if (event instanceof final DrainStep.SendAway away) {
+            // A Logon that is under way gets its response first.
+            away.afterResponses(ctx.channel(), () -> !isLoggingOn || session != null, () -> sendAway(ctx, away));
+        }
+    }
+
+    private void sendAway(final ChannelHandlerContext ctx, final DrainStep.SendAway away) {
+        if (session == null) {
+            ctx.close();
+            return;
+        }
+        session.finish(away, () -> {
+            moveMs = session.isEnding() ? 0 : away.moveMs();
+            session.end(away.text());
+        });
     }
 
     // ---- logon

@@ -73,8 +73,8 @@ public final class FixServer implements AutoCloseable {
     }
 
     /** TCP port of the server. */
-    public int port() {
-        return port.number();
+    public ListeningPort port() {
+        return port;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.bourse.gateway.limits.RequestBudget;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.DrainStep;
 import io.netty.channel.ChannelHandlerContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -178,6 +179,12 @@ final class FixSession extends ApplicationAdapter {
                 disconnect();
             }
         }
+    }
+
+    /** Takes no more requests, and runs {@code end} when those that were taken have their responses. */
+    void finish(final DrainStep.SendAway away, final Runnable end) {
+        inbox.shut();
+        away.afterResponses(context.channel(), requests::isAllAnswered, end);
     }
 
     boolean isClosed() {

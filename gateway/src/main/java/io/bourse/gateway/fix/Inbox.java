@@ -41,6 +41,7 @@ final class Inbox {
     private int weight = 1;
     private boolean isHandling;
     private boolean isThrottled;
+    private boolean isShut;
 
     Inbox(
         final FixSession owner, final Session session, final ChannelHandlerContext context, final Deque<String> received,
@@ -57,6 +58,11 @@ final class Inbox {
     /** The message that is being processed counts as this many requests. */
     void countAs(final int requestCount) {
         weight = requestCount;
+    }
+
+    /** Ignores all later messages but a Logout. Their numbers are not consumed, so the next gateway asks for them. */
+    void shut() {
+        isShut = true;
     }
 
     /** Processes the received messages as long as there is room. If some are left, reading from the connection stops. */
@@ -101,7 +107,7 @@ final class Inbox {
         }
         try {
             final Message message = MessageSessionUtils.parse(session, text);
-            if (owner.isEnding() && !MsgType.LOGOUT.equals(Answers.type(message))) {
+            if ((isShut || owner.isEnding()) && !MsgType.LOGOUT.equals(Answers.type(message))) {
                 return;
             }
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {

@@ -150,8 +150,12 @@ final class Queries {
         marketData.close();
     }
 
+    boolean isAnswering() {
+        return answered != null;
+    }
+
     private void requireIdle() {
-        if (answered != null) {
+        if (isAnswering()) {
             throw ServerCode.BUSY.error("The answer to an earlier request is not complete yet.");
         }
     }

@@ -105,6 +105,11 @@ final class Requests {
         return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX && slowAnswers.hasRoom();
     }
 
+    /** Whether every message that was added has its response. */
+    boolean isAllAnswered() {
+        return waiting.isEmpty() && !isSearching && unanswered.isEmpty() && slowAnswers.isEmpty() && !queries.isAnswering();
+    }
+
     /**
      * Adds a message. While an order is being looked up, later messages wait.
      *

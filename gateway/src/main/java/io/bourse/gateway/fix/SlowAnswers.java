@@ -39,6 +39,10 @@ final class SlowAnswers {
         }
     }
 
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
     boolean hasRoom() {
         return waiting.size() < WAITING_MAX;
     }

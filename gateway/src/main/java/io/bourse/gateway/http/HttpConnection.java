@@ -3,6 +3,7 @@ package io.bourse.gateway.http;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.DrainStep;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -42,6 +43,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private boolean isLast;
     private boolean isContinueExpected;
     private boolean isUpgraded;
+    private boolean isDraining;
 
     HttpConnection(final Router router, final RequestDeadlines deadlines, final WebSocketUpgrade upgrade) {
         this.router = router;
@@ -65,6 +67,26 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             LOG.warn("closing connection of {}: {}", ConnectionLimiter.address(ctx), cause.toString());
         }
         ctx.close();
+    }
+
+    /**
+     * A draining gateway ends a connection with a response, which the client cannot miss. Closing an idle one could cross a
+     * request, so that happens only to connections that have sent nothing during the whole drain.
+     */
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext ctx, final Object event) {
+        isDraining |= event instanceof DrainStep;
+        if (event instanceof DrainStep.SendAway) {
+            isLast |= !exchanges.isEmpty();
+            ctx.executor().schedule(this::closeIfUnused, HttpLimits.LAST_REQUEST_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void closeIfUnused() {
+        // After its last response, a connection closes by itself.
+        if (!isLast && deadlines.isIdle()) {
+            context.close();
+        }
     }
 
     void onRequest(final RawRequest request) {
@@ -156,6 +178,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         boolean written = false;
         while (!exchanges.isEmpty() && exchanges.peek().answer != null) {
             final Exchange exchange = exchanges.poll();
+            isLast |= isDraining && exchanges.isEmpty();
             final boolean isClosing = isLast && exchanges.isEmpty();
             final ChannelFuture future = context.write(response(exchange, isClosing));
             written = true;

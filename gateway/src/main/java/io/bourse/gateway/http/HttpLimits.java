@@ -24,6 +24,8 @@ public final class HttpLimits {
     public static final int WRITE_STALL_SECONDS = 10;
     /** Time after the last answer in which input is read and discarded, so that a TCP reset does not overtake the answer. */
     public static final long LINGER_MS = 1_000;
+    /** Time in which an idle connection may still send a request after a draining gateway has closed its port. */
+    public static final long LAST_REQUEST_MS = 250;
 
     private HttpLimits() {
     }

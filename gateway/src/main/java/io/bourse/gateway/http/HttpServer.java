@@ -61,6 +61,11 @@ public final class HttpServer implements AutoCloseable {
         return port.number();
     }
 
+    /** The port with its connections, among which are the WebSockets. */
+    public ListeningPort listeningPort() {
+        return port;
+    }
+
     @Override
     public void close() {
         port.close();

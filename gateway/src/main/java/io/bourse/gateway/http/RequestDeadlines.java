@@ -67,6 +67,11 @@ final class RequestDeadlines extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Whether no request is arriving or being answered. */
+    boolean isIdle() {
+        return phase == Phase.IDLE;
+    }
+
     private void enter(final Phase newPhase, final long newBeginNs, final long afterMs) {
         phase = newPhase;
         beginNs = newBeginNs;

@@ -64,6 +64,7 @@ public final class ClientSessions implements AutoCloseable {
     private volatile long withoutClusterMs;
     /** When the gateway was last found to be cut off. */
     private volatile long cutOffNs;
+    private long disconnectsBeforeDrain;
 
     /**
      * Creates the sessions. Must be called before the cluster agent starts, and after the catalogue has become its listener.
@@ -222,6 +223,16 @@ public final class ClientSessions implements AutoCloseable {
         if (disconnect != null) {
             endLater(disconnect, isCutOff(), graceMs);
         }
+    }
+
+    /** A drain begins. It does not wait for the grace periods of clients that have left before. */
+    public void awaitMovesFromNow() {
+        disconnectsBeforeDrain = registry.disconnectCount();
+    }
+
+    /** Whether each session of the drain has been opened at another gateway, or its orders have been cancelled. */
+    public boolean haveAllMoved() {
+        return registry.isSettledAfter(disconnectsBeforeDrain);
     }
 
     /** Describes the connected sessions with the lowest account ids, for operators. */

@@ -154,6 +154,7 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
                 session.onOpened(event.resultCodeRaw(), event.subjectId(), event.reportNumber());
             }
         } else if (isOpen) {
+            sessions.onOpenedElsewhere(event.accountId(), event.count());
             for (final ClientConnection session : sessions.of(event.accountId())) {
                 if (session.sessionId() == event.count()) {
                     session.onOpenedElsewhere();

@@ -3,9 +3,12 @@ package io.bourse.gateway.session;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The connections of each account, and those that wait for the answer to a logon. A session has one connection at a time. */
 final class SessionRegistry {
@@ -23,6 +26,8 @@ final class SessionRegistry {
     private final Map<Key, Disconnect> disconnects = new HashMap<>();
     private final Long2ObjectHashMap<ClientConnection> logons = new Long2ObjectHashMap<>();
     private final SessionTable byAccount = new SessionTable();
+    /** The sessions that have a connection or a disconnect here, and have since been opened at another gateway. */
+    private final Set<Key> elsewhere = new HashSet<>();
     private long disconnectCount;
 
     /** Registers a connection, ends an earlier connection of its session here, and sends the request to open the session. */
@@ -33,7 +38,9 @@ final class SessionRegistry {
                 other.onMoved();
             }
         }
-        disconnects.remove(new Key(session.accountId(), session.sessionId()));
+        final Key key = new Key(session.accountId(), session.sessionId());
+        disconnects.remove(key);
+        elsewhere.remove(key);
         logons.put(logonId, session);
         byAccount.add(session.accountId(), session);
         return open.getAsBoolean();
@@ -71,7 +78,33 @@ final class SessionRegistry {
     }
 
     synchronized void forget(final Disconnect disconnect) {
-        disconnects.remove(disconnect.key(), disconnect);
+        final boolean wasLatest = disconnects.remove(disconnect.key(), disconnect);
+        if (wasLatest) {
+            elsewhere.remove(disconnect.key());
+        }
+    }
+
+    /**
+     * Notes that another gateway has opened a session. Its disconnect stays valid, because this event may be older than the
+     * last logon here. The exchange ignores the end of a session that is connected elsewhere.
+     */
+    synchronized void onOpenedElsewhere(final long accountId, final int sessionId) {
+        final Key key = new Key(accountId, sessionId);
+        final boolean isOpenHere = Stream.of(of(accountId)).anyMatch(each -> each.sessionId() == sessionId);
+        if (isOpenHere || disconnects.containsKey(key)) {
+            elsewhere.add(key);
+        }
+    }
+
+    /** The number of the latest disconnect. */
+    synchronized long disconnectCount() {
+        return disconnectCount;
+    }
+
+    /** Whether no session is connected, and each that has disconnected after this number has ended or is at another gateway. */
+    synchronized boolean isSettledAfter(final long number) {
+        return byAccount.isEmpty() &&
+            disconnects.values().stream().allMatch(each -> each.number <= number || elsewhere.contains(each.key()));
     }
 
     /** Removes and returns the connection that waits for the answer to a logon; null if none does any more. */

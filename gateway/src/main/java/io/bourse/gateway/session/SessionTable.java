@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Connections by the id of an account or an instrument. Changed under a lock, read without one and without allocation. */
 final class SessionTable {
@@ -34,6 +35,10 @@ final class SessionTable {
 
     synchronized void remove(final long key, final ClientConnection session) {
         set(key, ArrayUtil.remove(of(key), session));
+    }
+
+    boolean isEmpty() {
+        return IntStream.range(0, BUCKETS).allMatch(i -> buckets.get(i) == null);
     }
 
     void forEach(final Consumer<ClientConnection> action) {

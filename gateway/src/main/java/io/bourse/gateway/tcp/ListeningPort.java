@@ -6,14 +6,11 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 
 import java.net.InetSocketAddress;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP port that clients connect to. */
 public final class ListeningPort implements AutoCloseable {
@@ -21,6 +18,7 @@ public final class ListeningPort implements AutoCloseable {
     private static final int ACCEPT_BACKLOG = 1_024;
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(32 * 1024, 64 * 1024);
 
+    private final OpenConnections open = new OpenConnections();
     private final Channel channel;
 
     /**
@@ -47,7 +45,7 @@ public final class ListeningPort implements AutoCloseable {
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-            .handler(countConnections(option))
+            .handler(open)
             .childHandler(connections)
             .bind(address)
             .awaitUninterruptibly();
@@ -57,20 +55,18 @@ public final class ListeningPort implements AutoCloseable {
                 bound.cause());
         }
         channel = bound.channel();
+        Gauge.builder("bourse.gateway.connections", open, OpenConnections::count).tag("port", option.replaceAll("^--|-port$", ""))
+            .description("Open client connections").register(Metrics.globalRegistry);
     }
 
-    private static ChannelHandler countConnections(final String option) {
-        final AtomicInteger count = new AtomicInteger();
-        Gauge.builder("bourse.gateway.connections", count, AtomicInteger::get).tag("port", option.replaceAll("^--|-port$", ""))
-            .description("Open client connections").register(Metrics.globalRegistry);
-        return new ChannelInboundHandlerAdapter() {
-            @Override
-            public void channelRead(final ChannelHandlerContext ctx, final Object accepted) {
-                count.incrementAndGet();
-                ((Channel)accepted).closeFuture().addListener(closed -> count.decrementAndGet());
-                ctx.fireChannelRead(accepted);
-            }
-        };
+    /** The number of open connections. They outlast {@link #close}. */
+    public int connectionCount() {
+        return open.count();
+    }
+
+    /** Passes a step of a drain to the open connections, and to those that are accepted later. */
+    public void tell(final DrainStep step) {
+        open.tell(step);
     }
 
     /** The port number. */

@@ -9,6 +9,7 @@ import io.bourse.gateway.http.Answering;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.http.Router;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.ServerCode;
 import io.bourse.gateway.users.Registry;
@@ -30,8 +31,9 @@ import static io.bourse.gateway.identity.Access.PUBLIC;
 
 /** Health, readiness and server time. */
 public final class StatusResource {
-    static final String HEALTH = "/api/v1/health";
-    static final String READY = "/api/v1/ready";
+    static final String HEALTH = Router.HEALTH;
+    static final String READY = Router.READY;
+    private static final String DRAINING = "This gateway is about to stop: use another one.";
 
     private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
 
@@ -46,6 +48,7 @@ public final class StatusResource {
     private final MarketDataView marketData;
     private final StoredOrders storedOrders;
     private final Freshness freshness;
+    private volatile boolean isDraining;
 
     public StatusResource(
         final ClusterRequests cluster, final Catalogue catalogue, final Registry registry, final Users users,
@@ -66,6 +69,11 @@ public final class StatusResource {
             Route.get("/api/v1/time", PUBLIC, one(Time.class, this::time)));
     }
 
+    /** From now on both checks fail, so that load balancers choose other gateways. */
+    public void onDrain() {
+        isDraining = true;
+    }
+
     HttpAnswer health(final HttpCall call) {
         final boolean isConnected = cluster.isConnected();
         final boolean isOpen = registry.isKnownToBeOpen();
@@ -73,12 +81,13 @@ public final class StatusResource {
         final Projection marketData = this.marketData.isSubscribed()
             ? projection(this.marketData::appliedEventSequence) : Projection.UNREACHABLE;
         final Projection history = projection(storedOrders::appliedEventSequence);
-        final Optional<String> keyProblem = users.masterKeyProblem().filter(problem -> isConnected && isOpen);
+        final Optional<String> ownProblem =
+            isDraining ? Optional.of(DRAINING) : users.masterKeyProblem().filter(problem -> isConnected && isOpen);
         final boolean isWell =
-            isConnected && isOpen && keyProblem.isEmpty() && marketData.isFresh() && history.isFresh() && areMarketsRead();
+            isConnected && isOpen && ownProblem.isEmpty() && marketData.isFresh() && history.isFresh() && areMarketsRead();
         final String reason = isConnected && !isOpen && history.isFresh()
             ? "The users are not in the log yet; the log of the gateway says what that waits for."
-            : keyProblem.orElse("A part of the exchange does not work or is behind; the other fields say which.");
+            : ownProblem.orElse("A part of the exchange does not work or is behind; the other fields say which.");
         return HttpAnswer.json(isWell ? 200 : 503, new Health(isWell ? "ok" : "unavailable", Version.TEXT,
             isConnected ? "connected" : "no leader", freshness.eventSequence(), marketData, history,
             isWell ? null : ServerCode.UNHEALTHY.name(), isWell ? null : reason));
@@ -86,6 +95,9 @@ public final class StatusResource {
 
     /** Orders need only the cluster, the master key and the definitions of the markets. Reads nothing, so it never waits. */
     private Ready ready(final HttpCall call) {
+        if (isDraining) {
+            throw ServerCode.NOT_READY.error(DRAINING);
+        }
         if (!cluster.isConnected() || !registry.isKnownToBeOpen() || !catalogue.isRead()) {
             throw ServerCode.NOT_READY.error("This gateway cannot take orders; /api/v1/health says why.");
         }

@@ -58,7 +58,7 @@ final class CancelOnDisconnect implements ClientConnection {
 
     /** The connection has ended, and has sent its last order. Starts the grace period. */
     void leave() {
-        clients.leave(this, graceMs);
+        clients.leave(this, Math.max(graceMs, socket.moveMs()));
     }
 
     long graceMs() {

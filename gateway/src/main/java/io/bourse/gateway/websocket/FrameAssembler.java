@@ -1,5 +1,6 @@
 package io.bourse.gateway.websocket;
 
+import io.bourse.gateway.tcp.DrainStep;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -70,6 +71,13 @@ final class FrameAssembler extends SimpleChannelInboundHandler<WebSocketFrame> {
     public void channelWritabilityChanged(final ChannelHandlerContext ctx) {
         session.onWritability();
         ctx.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext ctx, final Object event) {
+        if (event instanceof final DrainStep step) {
+            session.onDrainStep(step);
+        }
     }
 
     @Override

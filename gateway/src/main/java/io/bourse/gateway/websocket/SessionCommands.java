@@ -43,6 +43,10 @@ public abstract class SessionCommands {
     /** Executes one message and answers it, even if it is invalid. It may complete later, see {@link #await}. */
     protected abstract void execute(String text);
 
+    final boolean isBusy() {
+        return isBusy;
+    }
+
     final void onClosed() {
         isClosed = true;
         endIfIdle();

@@ -28,6 +28,8 @@ public final class WebSocketLimits {
     public static final long STALL_MS = 30_000;
     /** Time after which a connection is cut that does not close by itself. */
     public static final long CLOSE_MS = 1_000;
+    /** Time in which messages are still executed after a draining gateway has announced its stop. */
+    public static final long LAST_MESSAGES_MS = 1_000;
     /** Bytes of updates after which an event loop flushes its readers and turns to other work. */
     public static final int BATCH_BYTES = 32 * 1024;
     /** Updates that wait for one event loop. */

@@ -12,6 +12,7 @@ import io.bourse.gateway.request.AccessCode;
 import io.bourse.gateway.request.Microseconds;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.tcp.DrainStep;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -87,6 +88,11 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
                 List.copyOf(sessions).forEach(WebSocketSession::onCutOff);
             }
         }, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Whether a WebSocket is open. */
+    public boolean hasSessions() {
+        return !sessions.isEmpty();
     }
 
     @Override
@@ -177,6 +183,8 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
                     channel.close();
                 }
             });
+        // A drain may have told the connection while it was still one of HTTP.
+        DrainStep.toldTo(channel).ifPresent(session::onDrainStep);
     }
 
     /** Tells all clients that the gateway stops, and closes their connections. The event loops must still run. */

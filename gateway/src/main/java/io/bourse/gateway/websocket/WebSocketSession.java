@@ -5,6 +5,7 @@ import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Microseconds;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.ServerCode;
+import io.bourse.gateway.tcp.DrainStep;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -50,6 +51,8 @@ public final class WebSocketSession {
     private SessionCommands commands;
     private boolean isRenewalScheduled;
     private boolean isClosing;
+    private boolean isFinishing;
+    private volatile int moveMs;
     private long activityNs = System.nanoTime();
     private long stalledSinceNs;
 
@@ -72,12 +75,34 @@ public final class WebSocketSession {
         close(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE, "the gateway stops");
     }
 
+    /** A client that moved before the load balancer has noticed would only come back, so it is told at the second step. */
+    void onDrainStep(final DrainStep step) {
+        if (step instanceof final DrainStep.SendAway away && !isClosing) {
+            moveMs = away.moveMs();
+            commands.onShutdown();
+            channel.eventLoop().schedule(() -> finish(away), WebSocketLimits.LAST_MESSAGES_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void finish(final DrainStep.SendAway away) {
+        isFinishing = true;
+        away.afterResponses(channel, () -> !commands.isBusy(),
+            () -> close(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE, away.text()));
+    }
+
+    /** The time that the client has to move to another gateway; 0 unless it was sent away. */
+    public int moveMs() {
+        return moveMs;
+    }
+
     void onActivity() {
         activityNs = System.nanoTime();
     }
 
     void onMessage(final String text) {
-        commands.onMessage(text);
+        if (!isFinishing) {
+            commands.onMessage(text);
+        }
     }
 
     /** Called by the fan-out, which flushes afterwards. */

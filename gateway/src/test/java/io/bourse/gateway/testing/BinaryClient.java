@@ -194,6 +194,7 @@ public final class BinaryClient implements AutoCloseable {
             case 3 -> "LogonReject";
             case 4 -> "Heartbeat";
             case 5 -> "Logout";
+            case 6 -> "MoveRequest";
             case 110 -> "OrderAccepted";
             case 111 -> "Fill";
             case 112 -> "OrderAmended";

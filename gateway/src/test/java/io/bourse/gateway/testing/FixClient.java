@@ -103,6 +103,13 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         }
     }
 
+    /** A client that knows a second gateway, and tries it when it cannot reach the first. */
+    public static FixClient withSecondGateway(final int port, final int secondPort, final RestClient user, final Path store)
+        throws Exception {
+        return new FixClient(port, user, "1", store, noReports(),
+            "SocketConnectHost1=127.0.0.1\nSocketConnectPort1=" + secondPort);
+    }
+
     /** A client that recovers by ResendRequests, as QuickFIX/J does by default. It asks for 2,500 numbers at a time. */
     public static FixClient withDefaults(
         final int port, final RestClient user, final String compId, final Path store, final Map<Long, String> reports)

@@ -13,6 +13,7 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
 /** A non-blocking TCP connection with a buffer for each direction. Splits the received bytes into frames. */
@@ -43,8 +44,33 @@ final class FrameChannel {
         sentView = new UnsafeBuffer(sent);
     }
 
-    /** Starts to connect. {@code tls} is null for plain TCP. */
-    void open(final InetSocketAddress address, final SSLEngine tls) throws IOException {
+    /** Creates a second channel, whose connections are registered as those of this one. */
+    FrameChannel sibling(final int sendCapacity) {
+        final FrameChannel sibling = new FrameChannel(sendCapacity);
+        sibling.register(selector, attachment);
+        return sibling;
+    }
+
+    /** Closes this connection and continues with that of a sibling, at a message that its {@link #next} has returned. */
+    void takeOver(final FrameChannel sibling, final int message) {
+        close();
+        sent.clear();
+        socket = sibling.socket;
+        channel = sibling.channel;
+        end = sibling.end - message + LENGTH_FIELD;
+        receivedView.putBytes(0, sibling.receivedView, message - LENGTH_FIELD, end);
+    }
+
+    /** Starts to connect to one of {@link TradingClientConfiguration#gateways}. */
+    void open(final String gateway, final SSLContext sslContext) throws IOException {
+        final boolean isTls = gateway.startsWith(TradingClientConfiguration.TLS_PREFIX);
+        final int colon = gateway.lastIndexOf(':');
+        final String host = gateway.substring(isTls ? TradingClientConfiguration.TLS_PREFIX.length() : 0, colon);
+        final InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(gateway.substring(colon + 1)));
+        if (address.isUnresolved()) {
+            throw new IOException("no such host");
+        }
+        final SSLEngine tls = isTls ? TlsChannel.engine(sslContext, address) : null;
         sent.clear();
         begin = 0;
         end = 0;

@@ -4,20 +4,21 @@ import io.bourse.trading.LogonAckDecoder;
 import io.bourse.trading.LogonRejectDecoder;
 import io.bourse.trading.LogoutDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
+import io.bourse.trading.MoveRequestDecoder;
 import io.bourse.trading.RequestRefusedDecoder;
 import io.bourse.trading.SessionCode;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /** Stays connected to one of the gateways: connects, logs on, exchanges heartbeats, and changes the gateway after a failure. */
 final class GatewayConnection {
-    private enum State { WAITING, CONNECTING, LOGGING_ON, LOGGED_ON, CLOSED }
+    /** MOVING: the connection has ended during the logon of a {@link GatewayMove}, which requests now wait for. */
+    private enum State { WAITING, CONNECTING, LOGGING_ON, LOGGED_ON, MOVING, CLOSED }
 
-    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+    static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     /** Longer than a gateway waits for the answer of the exchange. */
-    private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     /** After a connection that has lasted this long, the client reconnects without a longer delay. */
     private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(5);
     /** How long after a logon was given up its gateway may still open the session, for example after a pause. */
@@ -49,6 +50,8 @@ final class GatewayConnection {
     private long retryDelayNs;
     private long heardNs;
     private long saidNs;
+    /** Null unless the gateway has asked the client to move. */
+    private GatewayMove move;
 
     GatewayConnection(final TradingClientConfiguration configuration, final FrameChannel channel, final TradingSession session) {
         this.configuration = configuration;
@@ -59,7 +62,7 @@ final class GatewayConnection {
     }
 
     boolean isLoggedOn() {
-        return state == State.LOGGED_ON;
+        return state == State.LOGGED_ON || state == State.MOVING;
     }
 
     boolean isClosed() {
@@ -78,10 +81,14 @@ final class GatewayConnection {
         }
         state = State.CLOSED;
         channel.close();
+        endMove();
     }
 
     int poll(final TradingListener listener) {
         final long nowNs = System.nanoTime();
+        if (move != null) {
+            advanceMove(listener, nowNs);
+        }
         try {
             switch (state) {
                 case WAITING -> {
@@ -100,7 +107,7 @@ final class GatewayConnection {
                     return exchange(listener, nowNs);
                 }
                 default -> {
-                    // Closed.
+                    // It is closed, or only the move has a connection.
                 }
             }
         } catch (final IOException lost) {
@@ -108,6 +115,37 @@ final class GatewayConnection {
             disconnect(listener, 0, gateway() + ": " + lost.getMessage(), 0);
         }
         return 0;
+    }
+
+    /** After a successful move, the same poll finds the LogonAck, so the caller never sees a client that is not logged on. */
+    private void advanceMove(final TradingListener listener, final long nowNs) {
+        final GatewayMove.Progress progress = move.poll(nowNs, session.nextReport());
+        if (progress == GatewayMove.Progress.LOGGED_ON) {
+            final String former = gateway();
+            move.handOver(channel);
+            gatewayIndex = move.gatewayIndex();
+            move = null;
+            heardNs = nowNs;
+            enter(State.LOGGING_ON, nowNs);
+            listener.onDisconnected(SessionCode.GATEWAY_STOPS.value(), former + " stops: the session moves to " + gateway());
+        } else if (progress == GatewayMove.Progress.LOGON_FAILED) {
+            onLogonFailed(move.failureCode(), nowNs);
+            if (state == State.MOVING) {
+                disconnect(listener, SessionCode.GATEWAY_STOPS.value(), gateway() + " stops, and the next logon has failed", 0);
+            }
+        }
+    }
+
+    private void endMove() {
+        if (move != null) {
+            move.close();
+            move = null;
+        }
+    }
+
+    /** The pause after so many consecutive failures. */
+    static long retryDelayMs(final int failureCount) {
+        return (long) RETRY_MS_MIN << Math.min(failureCount, RETRY_DOUBLINGS_MAX);
     }
 
     private int exchange(final TradingListener listener, final long nowNs) throws IOException {
@@ -140,15 +178,7 @@ final class GatewayConnection {
     }
 
     private void connect(final long nowNs) throws IOException {
-        final boolean isTls = gateway().startsWith(TradingClientConfiguration.TLS_PREFIX);
-        final String gateway = gateway().substring(isTls ? TradingClientConfiguration.TLS_PREFIX.length() : 0);
-        final int colon = gateway.lastIndexOf(':');
-        final InetSocketAddress address =
-            new InetSocketAddress(gateway.substring(0, colon), Integer.parseInt(gateway.substring(colon + 1)));
-        if (address.isUnresolved()) {
-            throw new IOException("no such host");
-        }
-        channel.open(address, isTls ? TlsChannel.engine(configuration.sslContext(), address) : null);
+        channel.open(gateway(), configuration.sslContext());
         enter(State.CONNECTING, nowNs);
     }
 
@@ -166,7 +196,12 @@ final class GatewayConnection {
             failures = 0;
         }
         channel.close();
-        retryDelayNs = TimeUnit.MILLISECONDS.toNanos(Math.max(waitMs, (long) RETRY_MS_MIN << failures));
+        if (move != null && move.isLoggingOn()) {
+            enter(State.MOVING, nowNs);
+            return;
+        }
+        endMove();
+        retryDelayNs = TimeUnit.MILLISECONDS.toNanos(Math.max(waitMs, retryDelayMs(failures)));
         failures = Math.min(failures + 1, RETRY_DOUBLINGS_MAX);
         gatewayIndex = (gatewayIndex + 1) % configuration.gateways().size();
         final boolean isFinal = isTakenByAnother(code, nowNs) || code == SessionCode.MALFORMED_FRAME.value() ||
@@ -183,12 +218,17 @@ final class GatewayConnection {
         if (code == SessionCode.SESSION_MOVED.value()) {
             return unansweredLogons-- == 0;
         }
-        if (state == State.LOGGING_ON &&
-            (code == 0 || code == SessionCode.LOGON_TIMEOUT.value() || code == SessionCode.NO_LEADER.value())) {
-            unansweredLogons++;
-            unansweredNs = nowNs;
+        if (state == State.LOGGING_ON) {
+            onLogonFailed(code, nowNs);
         }
         return false;
+    }
+
+    private void onLogonFailed(final int code, final long nowNs) {
+        if (code == 0 || code == SessionCode.LOGON_TIMEOUT.value() || code == SessionCode.NO_LEADER.value()) {
+            unansweredLogons = nowNs - unansweredNs > LATE_LOGON_NS ? 1 : unansweredLogons + 1;
+            unansweredNs = nowNs;
+        }
     }
 
     private void enter(final State next, final long nowNs) {
@@ -224,6 +264,11 @@ final class GatewayConnection {
             case LogoutDecoder.TEMPLATE_ID -> {
                 final int code = new LogoutDecoder().wrapAndApplyHeader(channel.buffer(), offset, header).codeRaw();
                 disconnect(listener, code, gateway() + " closes the connection: " + name(code), 0);
+            }
+            case MoveRequestDecoder.TEMPLATE_ID -> {
+                if (move == null) {
+                    move = new GatewayMove(configuration, channel, gatewayIndex);
+                }
             }
             case RequestRefusedDecoder.TEMPLATE_ID -> {
                 if (!session.onRefused(listener, refusal.wrapAndApplyHeader(channel.buffer(), offset, header))) {

@@ -48,7 +48,10 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The client is used by one thread, which must call {@link #poll} continuously, at least once per heartbeat interval. Only
  * {@link #poll} reads and writes the socket. It never blocks, except to resolve the host name of a gateway. The client does
- * not allocate memory while it is connected, except in the TLS implementation of the JDK.
+ * not allocate memory while it is connected, except in the TLS implementation of the JDK and to move to another gateway.
+ *
+ * <p>When a gateway drains before a planned stop, the client logs on at the next one while it still trades through the first.
+ * It accepts requests all the time, and no order is cancelled, even without a grace period.
  *
  * <p>If the connection is lost, unanswered requests are sent again through the next gateway, unless they were executed.
  * Without a deadline they are then executed however late that is. To prevent this, set {@code deadlineNs} in a request, or a

@@ -44,7 +44,8 @@ public interface TradingListener {
 
     /**
      * The connection was lost or could not be established. The client connects to the next gateway automatically, unless
-     * {@link TradingClient#isClosed} returns true.
+     * {@link TradingClient#isClosed} returns true. When it has moved away from a gateway that drains, the code is
+     * {@code GATEWAY_STOPS}, and {@link #onLoggedOn} follows within the same poll.
      *
      * @param code   the reason, as a {@link io.bourse.trading.SessionCode} or, below 1000, a code of the exchange; 0 if the
      *               gateway has not sent one

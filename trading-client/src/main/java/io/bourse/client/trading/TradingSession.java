@@ -104,7 +104,8 @@ final class TradingSession {
         // Requests of an earlier run of this program may still be in transit. Their numbers are skipped.
         nextRequest = nextRequest == 0 ? answer.lastRequest() + 1 + TradingClient.UNANSWERED_MAX :
             Math.max(nextRequest, answer.lastRequest() + 1);
-        nextReport = answer.nextReport();
+        // During a move, the former connection has delivered reports after the Logon was sent.
+        nextReport = Math.max(nextReport, answer.nextReport());
         repeatedRequest = unanswered.sendAgain(channel, answer.lastRequest());
         subscriptions.onLoggedOn();
         queriesWanted |= queriesRepeated;

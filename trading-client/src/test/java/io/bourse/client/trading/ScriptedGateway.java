@@ -9,6 +9,7 @@ import io.bourse.trading.LogoutEncoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.MessageHeaderEncoder;
+import io.bourse.trading.MoveRequestEncoder;
 import io.bourse.trading.NewOrderDecoder;
 import io.bourse.trading.OrderStatus;
 import io.bourse.trading.PublicTradeEncoder;
@@ -140,6 +141,11 @@ final class ScriptedGateway implements AutoCloseable {
     void sendLogonReject(final SessionCode code) {
         new LogonRejectEncoder().wrapAndApplyHeader(frame, 2, header).oldestReport(0).code(code.value());
         send(LogonRejectEncoder.BLOCK_LENGTH);
+    }
+
+    void sendMoveRequest() {
+        new MoveRequestEncoder().wrapAndApplyHeader(frame, 2, header).remainingMs(10_000).graceMs(10_000);
+        send(MoveRequestEncoder.BLOCK_LENGTH);
     }
 
     void sendLogout(final SessionCode code) {

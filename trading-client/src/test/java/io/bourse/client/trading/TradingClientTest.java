@@ -369,6 +369,67 @@ class TradingClientTest {
 
     /** The gateway runs on the same thread, so its allocations are included. */
     @Test
+    void shouldTradeThroughTheDrainingGatewayUntilTheNextHasAcceptedTheLogon() {
+        logOn(first, 1, 0);
+        first.sendMoveRequest();
+        await(() -> second.poll() == LogonDecoder.TEMPLATE_ID);
+        final long executed = order();
+        final long open = order();
+        awaitOrder(first, executed);
+        first.sendRequestDone(1, SESSION, executed);
+        awaitTold("done " + executed);
+
+        second.sendLogonAck(executed, 1);
+        second.sendRequestDone(1, SESSION, executed);
+        awaitOrder(second, open);
+        second.sendRequestDone(2, SESSION, open);
+        awaitTold("done " + open);
+        assertEquals(List.of("logged on", "done " + executed, "disconnected 1012", "logged on", "done " + open), told);
+    }
+
+    @Test
+    void shouldAcceptRequestsWhenItsOwnMoveEndsTheOldConnectionFirst() {
+        logOn(first, 1, 0);
+        first.sendMoveRequest();
+        await(() -> second.poll() == LogonDecoder.TEMPLATE_ID);
+        first.sendLogout(SessionCode.SESSION_MOVED);
+        await(() -> client.poll(listener) > 0);
+        final long request = order();
+        assertTrue(request > 0);
+
+        second.sendLogonAck(0, 1);
+        awaitOrder(second, request);
+    }
+
+    @Test
+    void shouldStayAtTheDrainingGatewayWhileNoOtherTakesIt() {
+        logOn(first, 1, 0);
+        first.sendMoveRequest();
+        await(() -> second.poll() == LogonDecoder.TEMPLATE_ID);
+        second.sendLogonReject(SessionCode.BUSY);
+        final long request = order();
+        awaitOrder(first, request);
+        first.sendRequestDone(1, SESSION, request);
+        awaitTold("done " + request);
+        assertEquals(List.of("logged on", "done " + request), told);
+    }
+
+    @Test
+    void shouldLogOnAgainWhenBothConnectionsOfAMoveAreLost() {
+        logOn(first, 1, 0);
+        first.sendMoveRequest();
+        await(() -> second.poll() == LogonDecoder.TEMPLATE_ID);
+        first.sendLogout(SessionCode.SESSION_MOVED);
+        await(() -> client.poll(listener) > 0);
+        final long request = order();
+        second.disconnect();
+        awaitTold("disconnected 1012");
+
+        logOn(second, 1, 0);
+        awaitOrder(second, request);
+    }
+
+    @Test
     void shouldAllocateNothingPerMessage() {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long[] done = new long[1];
