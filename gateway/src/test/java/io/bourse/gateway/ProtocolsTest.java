@@ -40,6 +40,10 @@ class ProtocolsTest {
     }
 
     @Nested
+    final class Draining extends DrainCases {
+    }
+
+    @Nested
     final class UserStreamResume extends UserStreamResumeCases {
     }
 
