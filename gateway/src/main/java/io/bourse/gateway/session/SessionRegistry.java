@@ -109,7 +109,11 @@ final class SessionRegistry {
 
     /** Removes and returns the connection that waits for the answer to a logon; null if none does any more. */
     synchronized ClientConnection takeLogon(final long logonId) {
-        return logons.remove(logonId);
+        final ClientConnection session = logons.remove(logonId);
+        if (session != null) {
+            elsewhere.remove(new Key(session.accountId(), session.sessionId()));
+        }
+        return session;
     }
 
     /** Connections of an account. The array must not be changed. */
