@@ -18,6 +18,8 @@ enum FaultKind {
     SNAPSHOT_INTERRUPTED(true),
     GATEWAY_KILLED(true),
     GATEWAY_STOPPED(true),
+    /** A gateway moves its clients to the other one before it stops. */
+    GATEWAY_DRAINED(true),
     /** All gateways start again at once while Redis does not respond, so clients meet gateways that are still starting. */
     COLD_START(true),
     GATEWAY_PAUSED(true),

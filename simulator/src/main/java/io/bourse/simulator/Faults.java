@@ -98,7 +98,8 @@ final class Faults {
             case SNAPSHOT -> exchange.log.leader().flatMap(leader -> once("all members", exchange.log::requestSnapshot));
             case SNAPSHOT_INTERRUPTED -> exchange.log.leader().flatMap(_ -> interruptSnapshot());
             case GATEWAY_KILLED -> gateway().flatMap(this::kill);
-            case GATEWAY_STOPPED -> gateway().filter(GatewayProcess::isListening).flatMap(this::stop);
+            case GATEWAY_STOPPED -> gateway().filter(GatewayProcess::isListening).flatMap(it -> restart(it, it.stop()));
+            case GATEWAY_DRAINED -> gateway().filter(GatewayProcess::isListening).flatMap(it -> restart(it, it.drain()));
             case COLD_START -> startCold();
             case GATEWAY_PAUSED -> gateway().flatMap(it -> pause(it.host()));
             case GATEWAY_CUT_OFF -> gateway().flatMap(it -> Active.until(it.host().name(), it.transport().cut()));
@@ -139,8 +140,7 @@ final class Faults {
         return Active.until(gateway.host().name(), gateway::start);
     }
 
-    private Optional<Active> stop(final GatewayProcess gateway) {
-        final CompletableFuture<Void> stopped = gateway.stop();
+    private static Optional<Active> restart(final GatewayProcess gateway, final CompletableFuture<Void> stopped) {
         return Optional.of(new Active(gateway.host().name(), afterwards -> stopped.thenRun(gateway::start).thenRun(afterwards)));
     }
 

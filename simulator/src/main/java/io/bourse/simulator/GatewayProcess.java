@@ -18,6 +18,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** A gateway that can be killed and started again. */
 final class GatewayProcess {
+    /** Well below the 10 s that the members give the clients of a lost gateway, so that the checks can tell the two apart. */
+    static final int DRAIN_SECONDS = 6;
+
     private final int id;
     private final Exchange exchange;
     private final GatewayOptions options;
@@ -35,7 +38,7 @@ final class GatewayProcess {
             "" + (httpPort() + Surroundings.FIX_OFFSET),
             "--master-key-file", masterKeyFile.toString(), "--principal-key-file", "unused", "--postgres-url", "unused",
             "--address-delay", "0", "--report-memory", "1", "--request-weight-per-minute", "1000000", "--connections-per-address",
-            "1000"});
+            "1000", "--drain-seconds", "" + DRAIN_SECONDS});
     }
 
     int httpPort() {
@@ -84,11 +87,23 @@ final class GatewayProcess {
         }
     }
 
-    /** Stops it as SIGTERM does. Until that is complete it is not {@link #isRunning}, so no other fault chooses it. */
+    /** Stops it as SIGINT does. Until that is complete it is not {@link #isRunning}, so no other fault chooses it. */
     CompletableFuture<Void> stop() {
+        return stopAfter(() -> { });
+    }
+
+    /** Stops it as SIGTERM does. */
+    CompletableFuture<Void> drain() {
+        return stopAfter(gateway::drain);
+    }
+
+    private CompletableFuture<Void> stopAfter(final Runnable first) {
         final Gateway stopping = gateway;
         isStopping = true;
-        return CompletableFuture.runAsync(stopping::close, host.threads()::start).thenRun(this::kill);
+        return CompletableFuture.runAsync(() -> {
+            first.run();
+            stopping.close();
+        }, host.threads()::start).thenRun(this::kill);
     }
 
     /** Whether it has started and is not stopping. */

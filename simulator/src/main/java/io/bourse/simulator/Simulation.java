@@ -38,6 +38,7 @@ final class Simulation {
     /** The longest time that the faults of a round may take to end. */
     private static final long HEALING_NS_MAX = TimeUnit.SECONDS.toNanos(120);
     private static final int CUSTOMER_COUNT = 7;
+    private static final int BURST_COUNT = 5;
     private static final int ROUND_FAULTS_MAX = 60;
     private static final long TRADING_NS = TimeUnit.SECONDS.toNanos(4);
 
@@ -66,6 +67,7 @@ final class Simulation {
     Run run(final long seed, final int wantedFaults) {
         final Trace trace = scheduler.trace();
         start();
+        drainInTurn();
         final Faults faults = new Faults(exchange, calm, clients);
         while (faultCount < wantedFaults && !trace.hasViolations()) {
             runRound(faults, Math.min(wantedFaults - faultCount, scheduler.random().nextInt(2, ROUND_FAULTS_MAX)));
@@ -101,6 +103,31 @@ final class Simulation {
         clients.forEach(ModelClient::start);
         recover();
         calm.restore();
+    }
+
+    /** Restarts the gateways as an upgrade does. It comes first, because no other fault may be left that would excuse a loss. */
+    private void drainInTurn() {
+        calm.disturb();
+        calm.plan(true);
+        exchange.gateways.stream().takeWhile(_ -> !scheduler.trace().hasViolations()).forEach(this::drain);
+        calm.plan(false);
+        calm.restore();
+    }
+
+    /** A burst and an election shortly before the clients are sent away leave requests that the gateway must wait for. */
+    private void drain(final GatewayProcess gateway) {
+        scheduler.trace().note(Trace.FAULT, "a planned drain begins: " + gateway.host().name());
+        clients.forEach(client -> client.trade(true));
+        final CompletableFuture<Void> drained = gateway.drain();
+        scheduler.runFor(TimeUnit.SECONDS.toNanos(GatewayProcess.DRAIN_SECONDS) - scheduler.durationNs(50, 250));
+        clients.forEach(client -> client.hurry(BURST_COUNT));
+        if (scheduler.chance(0.75)) {
+            exchange.log.forceElection();
+        }
+        scheduler.runUntil(drained::isDone, HEALING_NS_MAX, () -> scheduler.trace().violation("", "A gateway does not drain."));
+        clients.forEach(client -> client.trade(false));
+        gateway.start();
+        recover();
     }
 
     /** Few kinds at a time make their rare combinations likely. Some rounds have only faults that excuse no delay. */

@@ -24,7 +24,7 @@ import static io.bourse.simulator.loader.Subject.WALLET;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /**
- * Puts faults that a release had back into the code, one at a time, and lets random seeds find them. With
+ * Puts faults into the code, most of which a release had, and lets random seeds find one at a time. With
  * {@code -Dsearches=N} each is searched for N times, and the figure is the median.
  */
 @Tag("gate")
@@ -51,6 +51,16 @@ final class PlantedFaultsTest {
                 "knowsAllInstruments = true")),
         POSITION_CHANGES_WITHOUT_FILL(PROTOCOLS, "has fills that add up to",
             new Change("derivatives/ForcedFills", "position.isFund() || !position.market.isGuarded()", "true")),
+        DRAIN_LEAVES_FIX_REQUEST_UNANSWERED(PROTOCOLS, "client fix-. was sent away without the response",
+            new Change("gateway/fix/FixSession", "requests::isAllAnswered", "() -> true")),
+        DRAIN_LEAVES_WEB_REQUEST_UNANSWERED(PROTOCOLS, "NO_RESPONSE_IN_A_DRAIN|although its client was told that it had failed",
+            new Change("gateway/http/HttpConnection", "if (!isLast && deadlines.isIdle())", "if (!isUpgraded)")),
+        DRAIN_GIVES_NO_TIME_TO_MOVE(PROTOCOLS, "client fix-. has lost an order to cancel on disconnect",
+            new Change("gateway/fix/FixConnection", "session.isEnding() ? 0 : away.moveMs()", "0")),
+        DRAIN_LEAVES_CANCELS_TO_THE_MEMBERS(PROTOCOLS, "client fix-. has stayed away beyond its time",
+            new Change("gateway/Drain", "clients.haveAllMoved() || clients.isCutOff()", "true")),
+        MOVE_INTERRUPTS_THE_JAVA_CLIENT(PROTOCOLS, "client binary-. cannot send requests during a drain",
+            new Change("gateway/binary/BinarySession", "answers.moveRequest(leave.remainingMs(), leave.moveMs());", "")),
         ADDRESS_TEXTS_ARE_COMPARED(WALLET, "paid twice, or paid and refunded",
             new Change("wallet/Settlement", "(hasMovedCoins ||", "("),
             new Change("wallet/Payer", "chain.spelling(withdrawal.address());", "Optional.of(withdrawal.address());")),

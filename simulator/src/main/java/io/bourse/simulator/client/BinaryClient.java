@@ -76,6 +76,8 @@ public final class BinaryClient extends ModelClient {
         while (!client.isClosed()) {
             if (client.isLoggedOn()) {
                 dueRequest().ifPresent(this::send);
+            } else if (world.calm().isPlanned()) {
+                witness.fail("cannot send requests during a drain");
             }
             if (needsPositions && !isQuerying) {
                 needsPositions = false;
@@ -92,6 +94,7 @@ public final class BinaryClient extends ModelClient {
     }
 
     private void checkDelays() {
+        drains.checkKept();
         if (client.isLoggedOn()) {
             witness.checkReportsArrive(loggedOnNs);
             pending.values().stream().findFirst().ifPresent(first ->

@@ -2,6 +2,7 @@ package io.bourse.simulator.client;
 
 import io.bourse.schema.MarginAction;
 import io.bourse.simulator.truth.Attempts;
+import io.bourse.simulator.truth.DrainWitness;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import quickfix.field.BusinessRejectRefID;
@@ -29,6 +30,7 @@ import quickfix.field.TransactTime;
 import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +55,7 @@ public final class FixClient extends ModelClient {
     private final Map<Object, List<String>> requestIds = new HashMap<>();
     private final Set<Market> unsubscribed = EnumSet.noneOf(Market.class);
     private final ArrayDeque<Runnable> mishaps = new ArrayDeque<>();
+    private final Set<String> cancelOnDisconnectIds = new HashSet<>();
     private final FixInitiator session;
     private final FixReports reports;
     private long loggedOnNs;
@@ -111,6 +114,8 @@ public final class FixClient extends ModelClient {
     }
 
     private void checkDelays() {
+        drains.checkKept();
+        drains.checkCancelled(cancelOnDisconnectIds);
         if (session.isLoggedOn()) {
             witness.checkReportsArrive(loggedOnNs);
             owedSinceNs.entrySet().stream().findFirst().ifPresent(
@@ -179,6 +184,8 @@ public final class FixClient extends ModelClient {
         final List<String> ids = orders.stream().map(order -> order.clientOrderId).toList();
         final long deadlineMs = optionalDeadlineMs();
         orders.forEach(order -> expect(order.clientOrderId, entry(order, deadlineMs), null));
+        orders.stream().filter(order -> order.cancelsOnDisconnect)
+            .forEach(order -> cancelOnDisconnectIds.add(order.clientOrderId));
         requestIds.put(listId, ids);
         requestIds.put(session.send(FixRequests.withDeadline(message, deadlineMs)), ids);
     }
@@ -219,9 +226,21 @@ public final class FixClient extends ModelClient {
     private final class Application implements FixInitiator.Application {
         @Override
         public void onLogon() {
+            drains.onLoggedOn();
             loggedOnNs = scheduler.nowNs();
             unsubscribed.addAll(List.of(Market.values()));
             needsPositions = true;
+        }
+
+        @Override
+        public long onSentAway(final long statedNs) {
+            scheduler.trace().count("sent away");
+            drains.onSentAway(owedSinceNs.keySet());
+            if (!world.calm().isPlanned() || scheduler.chance(0.6)) {
+                return scheduler.nowNs();
+            }
+            drains.onStaysAway(statedNs);
+            return scheduler.nowNs() + statedNs + DrainWitness.CANCEL_DELAY_NS_MAX + 2 * TICK_NS;
         }
 
         @Override

@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The session layer of a FIX client: logon, heartbeats, sequence numbers, resends and resets, with a message store. */
 final class FixInitiator {
@@ -40,10 +42,14 @@ final class FixInitiator {
         /** The connection has ended, or its sequence numbers have begun again. */
         void onInterrupted();
 
+        /** A gateway that drains has given the client this time to move. Returns when the client wants to log on again. */
+        long onSentAway(long statedNs);
+
         void onMessage(FixMessage message);
     }
 
     private static final int DISCONNECT_GRACE_MS = 20_005;
+    private static final Pattern SENT_AWAY = Pattern.compile("GATEWAY_STOPS: .* within (\\d+) seconds.*");
     private static final int HEARTBEAT_S = 3;
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(HEARTBEAT_S);
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -61,6 +67,8 @@ final class FixInitiator {
     private int logonNumber;
     private boolean isResetDue;
     private long retryNs;
+    /** The port that has sent the client away, until it has tried another one; else 0. */
+    private int drainingPort;
     private long heardNs;
     private long saidNs;
 
@@ -135,7 +143,10 @@ final class FixInitiator {
     }
 
     private void connect() throws IOException {
-        connection = new Connection(client.world.network(), client.world.anyHttpPort() + Surroundings.FIX_OFFSET);
+        final List<Integer> ports = client.world.httpPorts().stream().map(port -> port + Surroundings.FIX_OFFSET)
+            .filter(port -> port != drainingPort).toList();
+        drainingPort = 0;
+        connection = new Connection(client.world.network(), client.scheduler.pick(ports));
         state = State.LOGGING_ON;
         heardNs = client.scheduler.nowNs();
         if (isResetDue) {
@@ -179,7 +190,7 @@ final class FixInitiator {
         }
         state = State.DISCONNECTED;
         early.clear();
-        retryNs = client.scheduler.nowNs() + client.scheduler.durationNs(20, 1_000);
+        retryNs = Math.max(retryNs, client.scheduler.nowNs() + client.scheduler.durationNs(20, 1_000));
         application.onInterrupted();
     }
 
@@ -190,6 +201,11 @@ final class FixInitiator {
         }
         if (MsgType.LOGOUT.equals(message.type())) {
             nextIn += number == nextIn && state != State.LOGGING_ON ? 1 : 0;
+            final Matcher sentAway = SENT_AWAY.matcher(String.valueOf(message.text(Text.FIELD)));
+            if (sentAway.matches()) {
+                drainingPort = connection.port();
+                retryNs = application.onSentAway(TimeUnit.SECONDS.toNanos(Long.parseLong(sentAway.group(1))));
+            }
             throw new EOFException("Logout: " + message.text(Text.FIELD));
         }
         if (MsgType.LOGON.equals(message.type())) {

@@ -62,7 +62,7 @@ final class Line implements AutoCloseable {
             }
             return checked(call(socket, socketMethod, parameters, message -> { }));
         } catch (final IOException lost) {
-            return checked(Reply.lost(sentNs));
+            return lost(sentNs);
         }
     }
 
@@ -129,10 +129,19 @@ final class Line implements AutoCloseable {
             final HttpConnection.Response response = http.exchange(method, target, headers, body);
             client.witness.note(() -> "has sent " + method + " " + target + " " + body + " to port " + port + ", and receives " +
                 response.status() + " " + response.body());
+            if ("close".equals(response.headers().get("connection"))) {
+                http.close();
+                http = null;
+            }
             return checked(reader.apply(response, sentNs));
         } catch (final IOException lost) {
-            return checked(Reply.lost(sentNs));
+            return lost(sentNs);
         }
+    }
+
+    private Reply lost(final long sentNs) {
+        close();
+        return client.world.calm().isPlanned() ? Reply.notAccepted(sentNs) : Reply.lost(sentNs);
     }
 
     private Reply checked(final Reply reply) {

@@ -3,6 +3,7 @@ package io.bourse.simulator.client;
 import io.bourse.simulator.host.Host;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.truth.Attempts;
+import io.bourse.simulator.truth.DrainWitness;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import io.bourse.simulator.truth.Witness;
@@ -21,9 +22,11 @@ public abstract class ModelClient {
     final Customer customer;
     final Host host;
     final Witness witness;
+    final DrainWitness drains;
     final Portfolio view;
     private boolean isTrading;
     private long nextRequestNs;
+    private int hurriedCount;
 
     ModelClient(final String name, final Customer customer, final Surroundings world, final Market... markets) {
         this.world = world;
@@ -31,6 +34,7 @@ public abstract class ModelClient {
         scheduler = world.scheduler();
         host = new Host(scheduler, name);
         witness = new Witness(world.truth(), world.calm(), scheduler.trace(), name, customer.accountId());
+        drains = new DrainWitness(scheduler, world.calm(), world.truth().account(customer.accountId()), witness);
         view = new Portfolio(customer.deposit(), List.of(markets));
     }
 
@@ -52,6 +56,12 @@ public abstract class ModelClient {
         isTrading = isOn;
     }
 
+    /** Makes it send so many requests in a burst. */
+    public void hurry(final int count) {
+        hurriedCount = count;
+        nextRequestNs = scheduler.nowNs();
+    }
+
     /** Describes why it has not recovered; empty if it is connected, waits for nothing, and agrees with the engine. */
     public Optional<Difference> difference() {
         return unfinished().or(witness::unexplainedPosition).map(text -> new Difference("", text))
@@ -66,8 +76,9 @@ public abstract class ModelClient {
         if (!isTrading || scheduler.nowNs() < nextRequestNs) {
             return Optional.empty();
         }
-        nextRequestNs = scheduler.nowNs() + (scheduler.chance(0.25) ? scheduler.durationNs(0.05, 5) :
-            scheduler.durationNs(100, 1_500));
+        final boolean isBurst = hurriedCount > 0 || scheduler.chance(0.25);
+        hurriedCount = Math.max(0, hurriedCount - 1);
+        nextRequestNs = scheduler.nowNs() + (isBurst ? scheduler.durationNs(0.05, 5) : scheduler.durationNs(100, 1_500));
         final Request request = world.workload().next(view);
         scheduler.trace().count("request " + request.getClass().getSimpleName());
         return Optional.of(request);

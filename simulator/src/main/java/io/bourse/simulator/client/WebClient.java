@@ -41,6 +41,12 @@ abstract class WebClient extends ModelClient {
             return new Reply(Outcome.UNKNOWN, "", MissingNode.getInstance(), Map.of(), sentNs, Attempts.NO_DEADLINE, 0);
         }
 
+        /** A request that a draining gateway has ended the connection on. It must not be executed. */
+        static Reply notAccepted(final long sentNs) {
+            return new Reply(Outcome.FAILURE, "NO_RESPONSE_IN_A_DRAIN", MissingNode.getInstance(), Map.of(), sentNs,
+                Attempts.NO_DEADLINE, 0);
+        }
+
         /** The response to one of several things that the request has asked for. */
         Reply part(final Outcome ofPart, final String partCode, final JsonNode partBody) {
             final long partDeadlineMs = partBody.path("deadline").asLong(deadlineMs);

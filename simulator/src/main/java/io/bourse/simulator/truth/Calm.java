@@ -15,6 +15,7 @@ public final class Calm {
     private final Scheduler scheduler;
     private int faultCount;
     private long sinceNs;
+    private boolean isPlanned;
 
     /** Begins calm. */
     public Calm(final Scheduler scheduler) {
@@ -30,6 +31,16 @@ public final class Calm {
     public void restore() {
         faultCount--;
         sinceNs = scheduler.nowNs() + SETTLE_NS;
+    }
+
+    /** Begins or ends a time whose only faults are drains and elections. */
+    public void plan(final boolean isOn) {
+        isPlanned = isOn;
+    }
+
+    /** Whether drains and elections are the only faults, so that a drain has no excuse for breaking its promises. */
+    public boolean isPlanned() {
+        return isPlanned;
     }
 
     /** For how long something that has been due since a virtual time is late without an excuse. */

@@ -15,6 +15,8 @@ public final class TrueAccount {
     /** The orders by every client order id that they have had. */
     final Map<String, TrueOrder> named = new HashMap<>();
     final Map<Integer, Balance> balances = new TreeMap<>();
+    /** The virtual times at which cancel on disconnect has closed an order. */
+    final List<Long> disconnects = new ArrayList<>();
     Position position = new Position(0, 0, 0, 0);
     long transferred;
 

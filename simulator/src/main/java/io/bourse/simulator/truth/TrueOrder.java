@@ -12,6 +12,7 @@ public final class TrueOrder {
     private final long accountId;
     private final long firstStopPrice;
     private final int trailingDelta;
+    private final boolean isQuote;
     private long triggeredNs;
 
     /**
@@ -24,7 +25,8 @@ public final class TrueOrder {
     public record Version(Facts facts, long eventSequence, long sinceNs, long timeNs, CloseReason reason) {
     }
 
-    TrueOrder(final long accountId, final long firstStopPrice, final int trailingDelta) {
+    TrueOrder(final long accountId, final long firstStopPrice, final int trailingDelta, final boolean isQuote) {
+        this.isQuote = isQuote;
         this.accountId = accountId;
         this.firstStopPrice = firstStopPrice;
         this.trailingDelta = trailingDelta;
@@ -74,6 +76,10 @@ public final class TrueOrder {
     /** The name under which traces show it: its first client order id, or else its order id. */
     public String subject() {
         return first().facts.clientOrderId().isEmpty() ? "order " + now().get(Fact.ORDER_ID) : first().facts.clientOrderId();
+    }
+
+    boolean isQuote() {
+        return isQuote;
     }
 
     void add(final Version version) {

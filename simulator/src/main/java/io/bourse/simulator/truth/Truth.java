@@ -211,7 +211,8 @@ public final class Truth {
             .with(Fact.LABELS, LabelTail.of(event))
             .with(Fact.FLAGS, OrderFlag.of(LabelTail.flags(event)))
             .with(Fact.STATUS, OrderStatus.NEW).with(Fact.EXECUTED, 0).with(Fact.EXECUTED_QUOTE, 0);
-        final TrueOrder order = new TrueOrder(event.accountId(), event.stopPriceTicks(), event.trailingDeltaBasisPoints());
+        final TrueOrder order =
+            new TrueOrder(event.accountId(), event.stopPriceTicks(), event.trailingDeltaBasisPoints(), event.quoteSetId() != 0);
         orders.put(event.orderId(), order);
         if (event.orderListId() != 0) {
             lists.get(event.orderListId()).orders.add(order);
@@ -283,6 +284,9 @@ public final class Truth {
         final long orderId, final long number, final OrderStatus status, final CloseReason reason, final long remaining) {
         change(orderId, ReportKind.CLOSED, number, new Facts().with(Fact.STATUS, status).with(Fact.REMAINING, remaining),
             new Facts(), reason);
+        if (reason == CloseReason.DISCONNECT) {
+            account(orders.get(orderId).accountId()).disconnects.add(scheduler.nowNs());
+        }
         if (reason == CloseReason.REQUESTED) {
             onRequested(Attempts.Effect.CANCELLATION, orders.get(orderId));
         }
