@@ -135,6 +135,11 @@ final class ChaosProcess {
             return true;
         }
         signal(signal);
+        // A second SIGTERM spares a gateway its drain.
+        final boolean hasEnded = await(process, 1);
+        if (!hasEnded) {
+            signal(signal);
+        }
         if (await(process, 20)) {
             return true;
         }

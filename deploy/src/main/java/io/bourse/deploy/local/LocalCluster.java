@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** An exchange on this machine with one process per member and role. */
@@ -35,8 +36,6 @@ public final class LocalCluster {
     private static final long STOP_TIMEOUT_MS = 15_000;
     /** Longer than the drain of a gateway with its default options. */
     private static final long DRAIN_TIMEOUT_MS = 60_000;
-    /** The system merges a signal with an equal one that is still pending. */
-    private static final long SECOND_SIGNAL_MS = 50;
     private static final long START_TIMEOUT_MS = 15_000;
 
     private final DataFolder folder;
@@ -142,9 +141,14 @@ public final class LocalCluster {
             + folder.root() + " brings it back");
     }
 
-    /** Stops a process gracefully. A gateway drains first. */
+    /** Stops a process gracefully. A gateway drains first, if its clients have another one to move to. */
     public void stopOne(final String name) {
-        stop(role(name), name.startsWith(RoleConfiguration.GATEWAY) ? DRAIN_TIMEOUT_MS : STOP_TIMEOUT_MS, false);
+        final boolean drains = name.startsWith(RoleConfiguration.GATEWAY) && Settings.ofRunningCluster(folder).gateways() > 1;
+        if (drains) {
+            stop(role(name), running -> Processes.end(running, "TERM", DRAIN_TIMEOUT_MS));
+        } else {
+            stop(role(name));
+        }
     }
 
     private String nameOf(final String which) {
@@ -268,23 +272,18 @@ public final class LocalCluster {
             .filter(role -> role.end().filter(RoleExit::hasFailed).isPresent()).findFirst();
     }
 
-    /** Stops a process with the whole exchange. The clients of a gateway have nowhere to move, so it does not drain. */
     private boolean stop(final RoleProcess role) {
-        return stop(role, STOP_TIMEOUT_MS, role.name().startsWith(RoleConfiguration.GATEWAY));
+        return stop(role, running -> role.name().startsWith(RoleConfiguration.GATEWAY) ?
+            Processes.endWithoutDrain(running, STOP_TIMEOUT_MS) : Processes.end(running, "TERM", STOP_TIMEOUT_MS));
     }
 
-    private boolean stop(final RoleProcess role, final long timeoutMs, final boolean skipsDrain) {
+    /** @param end returns false if it had to kill the process */
+    private boolean stop(final RoleProcess role, final Predicate<ProcessHandle> end) {
         role.dismiss();
         final Optional<ProcessHandle> process = role.process();
         process.ifPresent(running -> {
-            if (skipsDrain) {
-                // A second SIGTERM ends a drain. SIGINT would not do: a process that a script has started may ignore it.
-                running.destroy();
-                Processes.pause(SECOND_SIGNAL_MS);
-            }
-            final boolean isClean = Processes.end(running, "TERM", timeoutMs);
-            progress.step(role.name() + (isClean ? " stopped" : " killed, since it did not stop within "
-                + timeoutMs / 1000 + " s"));
+            final boolean isClean = end.test(running);
+            progress.step(role.name() + (isClean ? " stopped" : " killed, since it did not stop in time"));
         });
         role.pidFile().delete();
         return process.isPresent();

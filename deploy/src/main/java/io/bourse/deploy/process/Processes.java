@@ -18,6 +18,8 @@ public final class Processes {
     static final long POLL_INTERVAL_MS = 20;
     /** Maximum time from SIGKILL to the end of a process. */
     public static final long KILL_TIMEOUT_MS = 5_000;
+    /** The system merges a signal with an equal one that is still pending. */
+    private static final long SECOND_SIGNAL_MS = 50;
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     /** Fields of /proc/PID/stat after the program name: the state, and the start time in clock ticks since boot. */
@@ -88,6 +90,13 @@ public final class Processes {
         process.destroyForcibly();
         await(() -> !isAlive(process), KILL_TIMEOUT_MS);
         return false;
+    }
+
+    /** Ends a gateway with a second SIGTERM. SIGINT would not do, because a process that a script has started may ignore it. */
+    public static boolean endWithoutDrain(final ProcessHandle process, final long timeoutMs) {
+        process.destroy();
+        pause(SECOND_SIGNAL_MS);
+        return end(process, "TERM", timeoutMs);
     }
 
     /** Whether a process is running. A zombie process is not. */
