@@ -96,9 +96,29 @@ public final class JdkCalls {
         scheduler.random().nextBytes(bytes);
     }
 
+    @Replaces(SecureRandom.class)
+    public static int nextInt(final SecureRandom source, final int bound) {
+        return scheduler.random().nextInt(bound);
+    }
+
+    @Replaces(SecureRandom.class)
+    public static long nextLong(final SecureRandom source, final long bound) {
+        return scheduler.random().nextLong(bound);
+    }
+
     @Replaces(ThreadLocalRandom.class)
     public static int nextInt(final ThreadLocalRandom source, final int bound) {
         return scheduler.random().nextInt(bound);
+    }
+
+    @Replaces(ThreadLocalRandom.class)
+    public static int nextInt(final ThreadLocalRandom source, final int origin, final int bound) {
+        return scheduler.random().nextInt(origin, bound);
+    }
+
+    @Replaces(ThreadLocalRandom.class)
+    public static long nextLong(final ThreadLocalRandom source) {
+        return scheduler.random().nextLong();
     }
 
     @Replaces(ThreadLocalRandom.class)

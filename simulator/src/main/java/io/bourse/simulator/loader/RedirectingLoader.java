@@ -127,7 +127,8 @@ public final class RedirectingLoader extends ClassLoader {
         return original;
     }
 
-    private DirectMethodHandleDesc replacementOf(final MemberRefEntry member) {
+    /** Returns null if the method has no replacement. */
+    DirectMethodHandleDesc replacementOf(final MemberRefEntry member) {
         return replacements.get(key(member.owner().asSymbol(), member.name().stringValue(), member.type().stringValue()));
     }
 
