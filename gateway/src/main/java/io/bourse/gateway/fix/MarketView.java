@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** What one MarketDataRequest shows of one instrument, and what it has been sent. */
 final class MarketView {
@@ -105,7 +106,7 @@ final class MarketView {
         }
         final Map<Long, Long> shown = shown(side);
         final Map<Long, Long> known = sent.get(side.type);
-        for (final long ticks : terms.depth == 0 ? side.changed : Set.copyOf(known.keySet())) {
+        for (final long ticks : terms.depth == 0 ? side.changed : new TreeSet<>(known.keySet())) {
             if (!shown.containsKey(ticks) && known.remove(ticks) != null) {
                 changes.addGroupRef(change(MDUpdateAction.DELETE, side.type, ticks, 0));
             }
