@@ -9,6 +9,7 @@ import io.bourse.wallet.store.Payment;
 import io.bourse.wallet.store.Payments;
 import io.bourse.wallet.store.Records;
 import io.bourse.wallet.store.Sql;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,15 +33,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class ReleasedFolderTest {
     @ParameterizedTest
-    @ValueSource(strings = {"0.9.0", "0.10.0"})
+    @ValueSource(strings = {"0.9.0", "0.10.0", "0.11.0"})
     void shouldKeepKeysSettingsAndRecords(final String release, @TempDir final Path path) throws IOException {
-        try (FileSystem archive = FileSystems.newFileSystem(Path.of("src/test/resources/releases", release + ".zip"))) {
-            for (final String file : List.of("keys.json", "chains.json", "ETH.sqlite")) {
-                Files.copy(archive.getPath(file), path.resolve(file));
-            }
-        }
-        final WalletFolder folder =
-            new WalletFolder(path, Files.writeString(Files.createTempFile(path, "passphrase", ""), "the passphrase of a test"));
+        final WalletFolder folder = unpack(release, path);
         assertEquals("abandon ".repeat(23) + "art", folder.words());
         assertEquals(Set.of("ETH", "LTC"), folder.chains().keySet());
 
@@ -60,5 +56,23 @@ class ReleasedFolderTest {
                 payment.versions());
             assertTrue(payments.isReserved(payment.slot()));
         }
+    }
+
+    @Test
+    void shouldKeepTheFinalityAndTheNodePassphraseOfRelease011(@TempDir final Path path) throws IOException {
+        final Map<String, ChainSettings> chains = unpack("0.11.0", path).chains();
+
+        assertEquals(Boolean.FALSE, chains.get("ETH").finalized());
+        assertEquals(Path.of("node-passphrase"), chains.get("LTC").passphraseFile());
+    }
+
+    private static WalletFolder unpack(final String release, final Path path) throws IOException {
+        try (FileSystem archive = FileSystems.newFileSystem(Path.of("src/test/resources/releases", release + ".zip"))) {
+            for (final String file : List.of("keys.json", "chains.json", "ETH.sqlite")) {
+                Files.copy(archive.getPath(file), path.resolve(file));
+            }
+        }
+        return new WalletFolder(path,
+            Files.writeString(Files.createTempFile(path, "passphrase", ""), "the passphrase of a test"));
     }
 }
