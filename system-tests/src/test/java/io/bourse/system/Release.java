@@ -9,7 +9,8 @@ enum Release {
     V0_4_0("0.4.0", "449f5015"),
     V0_8_0("0.8.0", "ba5921f4"),
     V0_9_0("0.9.0", "0c8e2484"),
-    V0_10_0("0.10.0", "d038e9a8");
+    V0_10_0("0.10.0", "d038e9a8"),
+    V0_11_0("0.11.0", "128a2eb8");
 
     private final String version;
     private final String commit;
@@ -19,6 +20,11 @@ enum Release {
         this.version = version;
         this.commit = commit;
         build = new Build("target/releases/" + version, "bash scripts/build-releases.sh " + version);
+    }
+
+    /** The release before this build. */
+    static Release previous() {
+        return values()[values().length - 1];
     }
 
     String version() {
