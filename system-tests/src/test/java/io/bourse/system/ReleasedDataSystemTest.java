@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ReleasedDataSystemTest {
     private static final String MIGRATIONS = "select count(*) from flyway_schema_history";
     private static final int MIGRATIONS_OF_FORMAT_2 = 5;
+    private static final Pattern BACKGROUND_SNAPSHOT = Pattern.compile("wrote the snapshot at .* in the background");
 
     private Release release;
     private StoredExchange stored;
@@ -161,6 +163,17 @@ final class ReleasedDataSystemTest {
     @Test
     void shouldOpenRelease010AndUpgradeItWhileItRuns() throws IOException {
         release = Release.V0_10_0;
+        assertOpensAndUpgradesWhileItRuns();
+    }
+
+    /** The release has snapshot records 13, background snapshots, packed history, bookings, backstops and their fills. */
+    @Test
+    void shouldOpenRelease011AndUpgradeItWhileItRuns() throws IOException {
+        release = Release.V0_11_0;
+        assertOpensAndUpgradesWhileItRuns();
+    }
+
+    private void assertOpensAndUpgradesWhileItRuns() throws IOException {
         try (ExchangeProcess running = exchange("running"); ExchangeProcess killed = exchange("killed");
             ExchangeProcess restored = exchange("restored")) {
             fill(running);
@@ -238,7 +251,22 @@ final class ReleasedDataSystemTest {
         stored = new StoredExchange(release, exchange);
         final State state = stored.read(exchange);
         earlier(exchange, "snapshot");
+        if (hasBackgroundSnapshots()) {
+            awaitBackgroundSnapshots(exchange);
+        }
         return state;
+    }
+
+    private boolean hasBackgroundSnapshots() {
+        return release.compareTo(Release.V0_11_0) >= 0;
+    }
+
+    private static void awaitBackgroundSnapshots(final ExchangeProcess exchange) {
+        for (final String member : List.of("member-0", "member-1", "member-2")) {
+            final Path log = exchange.data().resolve("log/" + member + ".log");
+            Await.until("a background snapshot of " + member, Duration.ofSeconds(60),
+                () -> BACKGROUND_SNAPSHOT.matcher(LogTail.of(log, 100)).find());
+        }
     }
 
     /** Trades on in a copy with the earlier release, so that commands follow the snapshot, takes a backup and kills it. */
@@ -322,9 +350,14 @@ final class ReleasedDataSystemTest {
 
     private void startEarlier(final ExchangeProcess exchange) {
         // The default profile of 0.4.0 spins on every core.
-        earlier(exchange, "cluster", "up", "--no-demo", release == Release.V0_4_0 ? "--profile=dev" : "--durability=process",
+        final List<String> words = new ArrayList<>(List.of("cluster", "up", "--no-demo",
+            release == Release.V0_4_0 ? "--profile=dev" : "--durability=process",
             "--http-port", Integer.toString(exchange.httpPort()),
-            "--cluster-port-base", Integer.toString(exchange.clusterPortBase()));
+            "--cluster-port-base", Integer.toString(exchange.clusterPortBase())));
+        if (hasBackgroundSnapshots()) {
+            words.add("--background-snapshots-from=0");
+        }
+        earlier(exchange, words.toArray(String[]::new));
         exchange.awaitReady();
     }
 

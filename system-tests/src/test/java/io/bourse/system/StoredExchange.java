@@ -28,6 +28,8 @@ final class StoredExchange {
         "select (order_id, account_id, client_order_id, status, quantity_lots, executed_lots)::text from orders " +
             "order by order_id",
         "select (withdrawal_id, account_id, amount, status)::text from transfers where withdrawal_id > 0 order by withdrawal_id");
+    private static final String AMENDMENTS = "select (order_id, event_sequence, price_ticks, quantity_lots)::text " +
+        "from order_amendments order by order_id, event_sequence";
 
     private final Release release;
     private final RestClient operator;
@@ -49,6 +51,11 @@ final class StoredExchange {
 
         /** Names the users and paths whose responses must stay the same. */
         void read(BiConsumer<RestClient, String> ask);
+
+        /** Checks that the earlier release has stored the data in the form that the part is meant to cover. */
+        default void assertStored(final ExchangeProcess exchange) {
+            // Most data has only one form.
+        }
 
         void assertGoesOn(ExchangeProcess exchange);
     }
@@ -82,8 +89,13 @@ final class StoredExchange {
             holdWithdrawal(session);
         }
         if (release.compareTo(Release.V0_10_0) >= 0) {
-            parts.add(new StoredPerpetual(exchange));
+            parts.add(new StoredPerpetual(release, exchange));
             parts.add(new StoredBank(operator, carol, session));
+        }
+        if (release.compareTo(Release.V0_11_0) >= 0) {
+            parts.add(new StoredBlocks(exchange));
+            parts.add(new StoredBookings(operator, carol));
+            parts.add(new StoredBackstop(exchange));
         }
         trade(exchange);
         rest();
@@ -172,6 +184,7 @@ final class StoredExchange {
             Stream.of("/admin/approvals", "/admin/withdrawals", "/admin/withdrawal-limits", "/admin/audit?before=8")
                 .forEach(path -> ask.accept(operator, path));
         }
+        parts.forEach(part -> part.assertStored(exchange));
         parts.forEach(part -> part.read(ask));
         return new State(answers, history(exchange));
     }
@@ -218,11 +231,15 @@ final class StoredExchange {
         exchange.bourse("reconcile", "--data", exchange.data().toString()).ok();
     }
 
-    private static List<List<String>> history(final ExchangeProcess exchange) {
-        return HISTORY.stream().map(exchange.database()::texts).toList();
+    private List<List<String>> history(final ExchangeProcess exchange) {
+        final List<String> queries = new ArrayList<>(HISTORY);
+        if (release.compareTo(Release.V0_11_0) >= 0) {
+            queries.add(AMENDMENTS);
+        }
+        return queries.stream().map(exchange.database()::texts).toList();
     }
 
-    private static void awaitStored(final ExchangeProcess exchange) {
+    static void awaitStored(final ExchangeProcess exchange) {
         final long newest = exchange.operator().get(API + "/admin/state").ok().json().path("event_sequence").asLong();
         Await.until("event " + newest + " in PostgreSQL and Redis", Duration.ofSeconds(60), () -> exchange.operator()
             .get(API + "/health").ok().json().findValues("event_sequence").stream().allMatch(at -> at.asLong() >= newest));

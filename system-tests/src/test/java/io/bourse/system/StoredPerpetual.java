@@ -23,10 +23,13 @@ final class StoredPerpetual implements StoredExchange.Part {
     private final List<RestClient> traders = new ArrayList<>();
     private final List<String> reducingIds = new ArrayList<>();
 
-    StoredPerpetual(final ExchangeProcess exchange) {
+    StoredPerpetual(final Release release, final ExchangeProcess exchange) {
         exchange.operator().post(API + "/admin/perpetuals", Map.of("base", "SOL", "quote", "USDC",
             "tick_size", "0.01", "step_size", "0.1", "price", "100", "source_weights", "1", "resume_ms", "0",
             "mark_clamp_bps", "0")).ok();
+        if (release.compareTo(Release.V0_11_0) >= 0) {
+            exchange.operator().post(API + "/admin/perpetuals/" + MARKET + "/terms", Map.of("reopen_ms", "0")).ok();
+        }
         seller = trader(exchange, "10000");
         holder = trader(exchange, "10000");
         seller.post(API + "/futures/margin-mode", Map.of("market", MARKET, "margin_mode", "ISOLATED")).ok();
@@ -76,16 +79,24 @@ final class StoredPerpetual implements StoredExchange.Part {
 
     /** What an operator finds and does after a restore. */
     static void assertHaltedAndOpen(final ExchangeProcess exchange) {
-        Await.until("the halt of the perpetual", PATIENCE, () ->
-            "HALT".equals(exchange.operator().get(API + "/perpetuals?symbol=" + MARKET).ok().json().at("/0/state").asText()));
-        exchange.operator().post(API + "/admin/markets/" + MARKET + "/state", Map.of("state", "TRADING")).ok();
+        final RestClient operator = exchange.operator();
+        for (final String market : operator.get(API + "/perpetuals").ok().json().findValuesAsText("symbol")) {
+            Await.until("the halt of " + market, PATIENCE, () ->
+                "HALT".equals(operator.get(API + "/perpetuals?symbol=" + market).ok().json().at("/0/state").asText()));
+            operator.post(API + "/admin/markets/" + market + "/state", Map.of("state", "TRADING")).ok();
+        }
     }
 
     private RestClient trader(final ExchangeProcess exchange, final String margin) {
+        traders.add(newTrader(exchange, margin));
+        return traders.getLast();
+    }
+
+    /** A new user with this many USDC in the futures wallet. */
+    static RestClient newTrader(final ExchangeProcess exchange, final String margin) {
         final RestClient user = RestClient.anonymous(exchange.url()).newUser();
         user.post(API + "/user/deposit", Map.of("asset", "USDC", "quantity", margin, "idempotency_key", "in")).ok();
         user.post(API + "/futures/transfer", Map.of("asset", "USDC", "amount", margin, "idempotency_key", "margin")).ok();
-        traders.add(user);
         return user;
     }
 
