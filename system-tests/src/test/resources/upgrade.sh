@@ -1,18 +1,6 @@
 # shellcheck shell=bash
-# The surroundings that the guide of 0.8.0 expects, and the checks of the runbook "Rolling upgrade". It follows runbooks.sh.
-# Environment: PACKAGE, the Debian package of 0.8.0; THIS_PACKAGE, that of this build.
-
-# No tunnel, no firewall, and scp.
-ip addr add 10.0.0.1/24 dev br0
-for address in 10.0.0.11 10.0.0.12 10.0.0.13 10.0.0.20; do
-  ip -n $address addr add $address/24 dev eth0
-  nsenter --net=/run/netns/$address nft flush ruleset
-done
-install /dev/stdin "$WORK/10.0.0.11/root/usr/local/bin/scp" <<'TOOL'
-#!/bin/bash
-# scp -r FOLDER/. root@HOST:FOLDER
-tar -C "$2" -c . | ssh "${3%:*}" "tar -C ${3#*:} -x"
-TOOL
+# The checks of the runbook "Rolling upgrade". It follows runbooks.sh, and replaces its clients by those without monitoring.
+# Environment: PACKAGE, the Debian package of the previous release; THIS_PACKAGE, that of this build.
 
 configure_hosts() {
   printf '%s\n' '[all]' 'orders-per-10-seconds = 100000' | tee -a "$ADMIN"/hosts/*/bourse.conf

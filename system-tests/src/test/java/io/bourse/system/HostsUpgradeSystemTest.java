@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Installs 0.8.0 on three hosts by its own guide, and upgrades it under load by the runbook of this release. */
+/** Installs the previous release on three hosts by its own guide, and upgrades it under load by the present runbook. */
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
 @Tag("slow")
 final class HostsUpgradeSystemTest {
@@ -20,13 +20,13 @@ final class HostsUpgradeSystemTest {
     @ResourceLock(Hosts.MACHINE)
     @Tag("alone")
     void shouldUpgradeAnInstallationOfTheLastReleaseAndLoseNothing() throws IOException, InterruptedException {
-        Hosts.requireHosts("curl", "jq", "nft", "haproxy");
-        final Path tree = Release.V0_8_0.tree();
+        Hosts.requireHosts("curl", "jq", "nft", "haproxy", "wg-quick", "wireguard-go", "tcpdump");
+        final Path tree = Release.previous().tree();
         final Path earlier = Packages.file(Packages.of(tree), ".deb");
 
         final String said = Guide.follow(Hosts.TARGET.resolve("hosts-upgrade"), earlier, "",
             Files.readString(Guide.RESOURCES.resolve("upgrade.sh"))
-                + new Guide(tree, "docs/OPERATIONS.md").steps("## Three hosts", "### Tools")
+                + new Guide(tree, Guide.INSTALLATION).steps()
                 + new Guide(Hosts.ROOT, Guide.RUNBOOKS).steps(Guide.UPGRADE, Guide.AFTER_UPGRADE));
 
         assertTrue(said.contains("none lost, none doubled"), said);

@@ -29,8 +29,8 @@ class LinksTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
     /** The package has this document at its root, beside the manual. */
     private static final String PACKAGE_README = "deploy/src/package/README.md";
-    /** The first names a page of an earlier release, and the second has broken links as test data. */
-    private static final Set<String> EXEMPT = Set.of("HostsUpgradeSystemTest.java", "LinksTest.java");
+    /** This test has broken links as test data. */
+    private static final Set<String> EXEMPT = Set.of("LinksTest.java");
 
     @Test
     void shouldLeadSomewhere() throws IOException {
