@@ -2,6 +2,7 @@ package io.bourse.gateway.fix;
 
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.QuoteForm;
 import io.bourse.gateway.reports.OrderChange;
 import io.bourse.gateway.reports.OrderReport;
 import io.bourse.gateway.reports.Report;
@@ -26,6 +27,7 @@ import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrigClOrdID;
+import quickfix.field.QuoteID;
 import quickfix.field.QuoteStatus;
 import quickfix.field.SecondaryExecID;
 import quickfix.field.Text;
@@ -215,6 +217,16 @@ final class Reports {
         }
     }
 
+    /** The exchange has no reports about them, so their ExecIDs are derived from that of the response. */
+    private void sendBadSides(final Requests.Request request, final long report) {
+        for (int i = 0; i < request.badSides().size(); i++) {
+            final QuoteForm.RejectedSide bad = request.badSides().get(i);
+            final String quoteId = request.message().getOptionalString(QuoteID.FIELD).orElse(null);
+            flow.send(Answers.quoteRejected(
+                bad.instrument().symbol(), bad.side() == Side.BUY, quoteId, report + "-" + (i + 1), bad.reason()), report);
+        }
+    }
+
     /** Answers a request. Requests with a lower number that are still unanswered were never executed and are rejected. */
     private void onDone(final Report.RequestDone done) {
         if (done.sessionId() != session.sessionId()) {
@@ -235,6 +247,7 @@ final class Reports {
             } else if (request.refusal() != null || code != ResultCode.OK) {
                 onRefused(request, request.refusal() != null ? request.refusal() : reason(code), report);
             } else {
+                sendBadSides(request, report);
                 onExecuted(request, done);
             }
         }

@@ -4,10 +4,10 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests;
-import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.QuoteForm;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.TradingCode;
@@ -128,7 +128,10 @@ final class RequestFields {
 
     /** A number of FIX, which may begin or end with its point, as the other protocols write it. */
     static String decimal(final FieldMap fields, final int tag) throws FieldNotFound {
-        final String text = fields.getString(tag);
+        return decimal(fields.getString(tag));
+    }
+
+    private static String decimal(final String text) {
         return (text.startsWith(".") ? "0" : "") + text + (text.endsWith(".") ? "0" : "");
     }
 
@@ -215,24 +218,20 @@ final class RequestFields {
             number(massQuote, MAX_LOTS, Long.MAX_VALUE), (int) number(massQuote, MAX_FILLS, Integer.MAX_VALUE));
     }
 
-    List<Quote> quotes(final Message massQuote) throws FieldNotFound {
+    QuoteForm quotes(final Message massQuote) throws FieldNotFound {
         final List<Group> entries = quoteSet(massQuote).getGroups(NoQuoteEntries.FIELD);
         if (entries.isEmpty() || entries.size() > QuoteRequests.QUOTES_MAX) {
             throw RequestCode.OUT_OF_RANGE.error("NoQuoteEntries (295) must be 1 to " + QuoteRequests.QUOTES_MAX + ".");
         }
         choice(massQuote, QuoteType.FIELD, "1");
-        final List<Quote> quotes = new ArrayList<>();
+        final QuoteForm quotes = new QuoteForm();
         for (final Group entry : entries) {
             final Instrument instrument = instrument(entry);
             choice(entry, OrdType.FIELD, "2");
             massQuote.getOptionalString(DefBidSize.FIELD).ifPresent(size -> setDefault(entry, BidPx.FIELD, BidSize.FIELD, size));
             massQuote.getOptionalString(DefOfferSize.FIELD)
                 .ifPresent(size -> setDefault(entry, OfferPx.FIELD, OfferSize.FIELD, size));
-            final long bidLots = lots(entry, BidPx.FIELD, BidSize.FIELD, instrument);
-            final long askLots = lots(entry, OfferPx.FIELD, OfferSize.FIELD, instrument);
-            quotes.add(new Quote(instrument.instrumentId(),
-                bidLots == 0 ? 0 : instrument.parsePrice(decimal(entry, BidPx.FIELD)), bidLots,
-                askLots == 0 ? 0 : instrument.parsePrice(decimal(entry, OfferPx.FIELD)), askLots));
+            quotes.add(instrument, side(entry, BidPx.FIELD, BidSize.FIELD), side(entry, OfferPx.FIELD, OfferSize.FIELD));
         }
         return quotes;
     }
@@ -261,11 +260,9 @@ final class RequestFields {
         return instrumentIds;
     }
 
-    /** The quantity of a side; 0 if it has neither of its fields. */
-    private static long lots(final Group entry, final int priceTag, final int quantityTag, final Instrument instrument)
-        throws FieldNotFound {
-        return entry.isSetField(priceTag) || entry.isSetField(quantityTag)
-            ? instrument.parseQuantity(decimal(entry, quantityTag)) : 0;
+    private static QuoteForm.Texts side(final Group entry, final int priceTag, final int quantityTag) {
+        return new QuoteForm.Texts(entry.getOptionalString(priceTag).map(RequestFields::decimal),
+            entry.getOptionalString(quantityTag).map(RequestFields::decimal));
     }
 
     private static Group quoteSet(final Message massQuote) {

@@ -7,6 +7,8 @@ import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.QuoteForm;
+import io.bourse.gateway.core.QuoteForm.RejectedSide;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
@@ -61,8 +63,10 @@ final class Requests {
      * @param orderId    order that it concerns; 0 for none
      * @param refusal    error that was found here; null if the engine decides
      * @param deadlineNs see {@link Deadlines#of}
+     * @param badSides   of a MassQuote, which were rejected here and are withdrawn
      */
-    record Request(long number, Message message, long orderId, RequestError refusal, long deadlineNs) {
+    record Request(
+        long number, Message message, long orderId, RequestError refusal, long deadlineNs, List<RejectedSide> badSides) {
     }
 
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -154,7 +158,7 @@ final class Requests {
         for (int left = unanswered.size(); left > 0; left--) {
             final Request each = unanswered.remove();
             unanswered.add(each.number != number || each.refusal != null ? each
-                : new Request(number, each.message, 0, Reports.NOT_SENT, each.deadlineNs));
+                : new Request(number, each.message, 0, Reports.NOT_SENT, each.deadlineNs, List.of()));
         }
     }
 
@@ -233,8 +237,13 @@ final class Requests {
     }
 
     private Request remember(final Message message, final long orderId, final RequestError refusal) {
+        return remember(message, orderId, refusal, List.of());
+    }
+
+    private Request remember(
+        final Message message, final long orderId, final RequestError refusal, final List<RejectedSide> badSides) {
         final long number = RequestNumber.part(session.number(message), laterPartCount);
-        unanswered.add(new Request(number, message, orderId, refusal, deadlineNs));
+        unanswered.add(new Request(number, message, orderId, refusal, deadlineNs, badSides));
         lastMsgSeqNum = RequestNumber.msgSeqNum(number);
         return unanswered.getLast();
     }
@@ -350,8 +359,8 @@ final class Requests {
         if (protection != null) {
             onSent(publisher.resetProtection(remember(message, 0, null), quoteSetId, protection));
         } else {
-            final List<Quote> quotes = fields.quotes(message);
-            onSent(publisher.massQuote(remember(message, 0, null), quoteSetId, quotes));
+            final QuoteForm form = fields.quotes(message);
+            onSent(publisher.massQuote(remember(message, 0, null, form.rejectedSides()), quoteSetId, form.quotes()));
         }
     }
 

@@ -1,20 +1,22 @@
 package io.bourse.gateway.v1;
 
-import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.QuoteForm;
+import io.bourse.gateway.core.QuoteForm.RejectedSide;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestErrors;
-import io.bourse.gateway.request.TradingCode;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.TRADE;
@@ -48,23 +50,17 @@ public final class QuoteResource {
         if (quotes.isEmpty() || quotes.size() > QuoteRequests.QUOTES_MAX) {
             throw RequestCode.OUT_OF_RANGE.error("The field quotes must have 1 to " + QuoteRequests.QUOTES_MAX + " entries.");
         }
-        final Outcome outcome =
-            awaitOk(requests.massQuote(call.principal().accountId(), quoteSet(call), quotes.stream().map(this::read).toList()));
-        return new Quoted("Quoted", outcome.rejectedQuotes().stream().map(side ->
-            new Rejected(catalogue.instrument(side.instrumentId()).symbol(), side.side().name(), side.reason().name(),
-                RequestErrors.of(side.reason()).getMessage())).toList());
+        final QuoteForm form = new QuoteForm();
+        quotes.forEach(quote -> form.add(catalogue.instrument(quote.required("market")), side(quote, "bid"), side(quote, "ask")));
+        final Outcome outcome = awaitOk(requests.massQuote(call.principal().accountId(), quoteSet(call), form.quotes()));
+        final Stream<RejectedSide> byEngine = outcome.rejectedQuotes().stream().map(side ->
+            new RejectedSide(catalogue.instrument(side.instrumentId()), side.side(), RequestErrors.of(side.reason())));
+        return new Quoted("Quoted", Stream.concat(form.rejectedSides().stream(), byEngine).map(Rejected::of).toList());
     }
 
-    /** A side without fields is withdrawn. */
-    private QuoteRequests.Quote read(final Parameters quote) {
-        final Instrument instrument = catalogue.instrument(quote.required("market"));
-        final boolean hasBid = quote.text("bid_price") != null || quote.text("bid_quantity") != null;
-        final boolean hasAsk = quote.text("ask_price") != null || quote.text("ask_quantity") != null;
-        return new QuoteRequests.Quote(instrument.instrumentId(),
-            hasBid ? quote.units(TradingCode.INVALID_PRICE, "bid_price", instrument::parsePrice) : 0,
-            hasBid ? quote.units(TradingCode.INVALID_QUANTITY, "bid_quantity", instrument::parseQuantity) : 0,
-            hasAsk ? quote.units(TradingCode.INVALID_PRICE, "ask_price", instrument::parsePrice) : 0,
-            hasAsk ? quote.units(TradingCode.INVALID_QUANTITY, "ask_quantity", instrument::parseQuantity) : 0);
+    private static QuoteForm.Texts side(final Parameters quote, final String name) {
+        return new QuoteForm.Texts(
+            Optional.ofNullable(quote.text(name + "_price")), Optional.ofNullable(quote.text(name + "_quantity")));
     }
 
     private Done protect(final HttpCall call) {
@@ -84,5 +80,9 @@ public final class QuoteResource {
     }
 
     record Rejected(String market, String side, String code, String reason) {
+        private static Rejected of(final RejectedSide rejected) {
+            return new Rejected(rejected.instrument().symbol(), rejected.side().name(), rejected.reason().code().name(),
+                rejected.reason().getMessage());
+        }
     }
 }
