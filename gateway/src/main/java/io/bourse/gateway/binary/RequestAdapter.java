@@ -123,7 +123,7 @@ final class RequestAdapter {
             case MassQuoteDecoder.TEMPLATE_ID -> {
                 massQuote.wrap(message, BLOCK, blockLength, version);
                 final int count = massQuote.quotes().count();
-                if (gate.mayRequest(massQuote.request(), massQuote.sendTimeNs(), false, count)) {
+                if (gate.mayRequest(massQuote.request(), massQuote.sendTimeNs(), onlyWithdraws(massQuote.sbeRewind()), count)) {
                     gate.onRequested(massQuote.request(), commands.massQuote(session, massQuote.sbeRewind()));
                 }
             }
@@ -137,6 +137,15 @@ final class RequestAdapter {
                 blockLength, version));
             default -> onQuery(session, message);
         }
+    }
+
+    private static boolean onlyWithdraws(final MassQuoteDecoder request) {
+        for (final MassQuoteDecoder.QuotesDecoder quote : request.quotes()) {
+            if (quote.bidQuantity() != 0 || quote.askQuantity() != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void onQuery(final BinarySession session, final DirectBuffer message) {
