@@ -25,9 +25,9 @@ public abstract class SessionCommands {
         return session;
     }
 
-    /** Called when the connection is open, before the first message. */
-    protected void onOpen() {
-        // Nothing to do by default.
+    /** Called before the handshake, which waits until the result completes on the event loop. Frames follow the handshake. */
+    protected CompletableFuture<Void> onOpen() {
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Called before a planned stop of the gateway closes the connection. */

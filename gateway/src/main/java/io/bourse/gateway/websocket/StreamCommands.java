@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -72,24 +71,25 @@ final class StreamCommands extends SessionCommands {
         return isAnyUnknown ? catalogue.refreshSoon() : CompletableFuture.completedFuture(null);
     }
 
-    /** Subscribes before the handshake. No frame can be written until after it. */
+    /** Subscribes before the handshake, so that every later event arrives. */
     @Override
-    protected void onOpen() {
-        final Executor afterHandshake = session().channel().eventLoop();
+    protected CompletableFuture<Void> onOpen() {
         if (firstNames.stream().anyMatch(this::mayExistUnread)) {
             // A client that subscribes by the URL expects no response, and would wait for updates for ever.
-            afterHandshake.execute(
-                () -> session().close(StreamFanout.RESTART, "this gateway has not read the markets yet: reconnect"));
-            return;
+            session().close(StreamFanout.RESTART, "this gateway has not read the markets yet: reconnect");
+            return CompletableFuture.completedFuture(null);
         }
         // Some clients put a connection number into the URL: texts that do not look like stream names are ignored.
         if (firstNames.stream().anyMatch(name -> name.contains("@") && canonical(name) == null)) {
-            afterHandshake.execute(
-                () -> fail(catalogue.unknown(RequestCode.UNKNOWN_STREAM, "The URL names an unknown stream or market."),
-                    null));
+            fail(catalogue.unknown(RequestCode.UNKNOWN_STREAM, "The URL names an unknown stream or market."), null);
         }
-        subscribeAll(firstNames.stream().map(this::canonical).filter(Objects::nonNull).toList(),
-            () -> { }, error -> session().close(WebSocketCloseStatus.POLICY_VIOLATION, error.code().name()));
+        final CompletableFuture<Void> subscribed = new CompletableFuture<>();
+        subscribeAll(firstNames.stream().map(this::canonical).filter(Objects::nonNull).toList(), () -> subscribed.complete(null),
+            error -> {
+                session().close(WebSocketCloseStatus.POLICY_VIOLATION, error.code().name());
+                subscribed.complete(null);
+            });
+        return subscribed;
     }
 
     @Override

@@ -172,9 +172,20 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
         for (final String name : HttpServer.HANDLERS) {
             pipeline.remove(name);
         }
-        channel.config().setAutoRead(true);
+        final HeldFrames held = new HeldFrames();
+        pipeline.addLast(held);
+        channel.config().setAutoRead(false);
         session.onOpen(API_PATH.equals(path) ? api.apply(session, client) :
-            new StreamCommands(session, catalogue, authenticator, protocols(request), client, names(request)));
+            new StreamCommands(session, catalogue, authenticator, protocols(request), client, names(request)))
+            .thenRun(() -> shakeHands(channel, upgrade, held, session));
+    }
+
+    private static void shakeHands(
+        final Channel channel, final FullHttpRequest upgrade, final HeldFrames held, final WebSocketSession session) {
+        if (!channel.isActive()) {
+            return;
+        }
+        channel.config().setAutoRead(true);
         // Last, because bytes that came with the request are decoded as frames at once.
         new WebSocketServerHandshaker13(null, null, CONFIG)
             .handshake(channel, upgrade, EmptyHttpHeaders.INSTANCE, channel.newPromise())
@@ -183,6 +194,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
                     channel.close();
                 }
             });
+        channel.pipeline().remove(held);
         // A drain may have told the connection while it was still one of HTTP.
         DrainStep.toldTo(channel).ifPresent(session::onDrainStep);
     }

@@ -63,11 +63,11 @@ public final class WebSocketSession {
         this.isInMicroseconds = isInMicroseconds;
     }
 
-    void onOpen(final SessionCommands newCommands) {
+    CompletableFuture<Void> onOpen(final SessionCommands newCommands) {
         commands = newCommands;
         channel.closeFuture().addListener(closed -> commands.onClosed());
         schedulePing();
-        commands.onOpen();
+        return commands.onOpen();
     }
 
     void onShutdown() {
