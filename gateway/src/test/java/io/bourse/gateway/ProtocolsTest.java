@@ -44,6 +44,10 @@ class ProtocolsTest {
     }
 
     @Nested
+    final class Makers extends MakerCases {
+    }
+
+    @Nested
     final class UserStreamResume extends UserStreamResumeCases {
     }
 

@@ -34,6 +34,8 @@ final class Queries {
     private boolean wantsPerpetuals;
     private boolean wantsPositions;
     private Retransmission retransmission;
+    /** Reads the next page of open orders; null unless that waits until the client has read the earlier ones. */
+    private Runnable nextPage;
 
     Queries(
         final ClientConnection connection, final BinaryServer server, final RequestGate gate, final AnswerPublisher answers,
@@ -108,7 +110,8 @@ final class Queries {
             final int total = count + page.orders().size();
             final long report = count == 0 ? page.reportNumber() : firstReport;
             if (page.more()) {
-                openOrders(queryId, page.orders().getLast().orderId(), total, report);
+                nextPage = () -> openOrders(queryId, page.orders().getLast().orderId(), total, report);
+                send();
             } else {
                 endQuery(queryId, report, total, page.code().value());
             }
@@ -190,8 +193,13 @@ final class Queries {
         }
     }
 
-    /** Continues a retransmission as long as the connection has room. */
+    /** Continues a list of open orders or a retransmission as long as the connection has room. */
     void send() {
+        if (nextPage != null && answers.hasRoom()) {
+            final Runnable read = nextPage;
+            nextPage = null;
+            read.run();
+        }
         while (retransmission != null && answers.hasRoom()) {
             final int length = retransmission.reader.read(answers.frame().bytes());
             final SessionCode failure = retransmission.reader.failure();

@@ -1,32 +1,45 @@
 package io.bourse.gateway.fix;
 
-/** Counts the messages that QuickFIX/J keeps because one before them is missing. It has no limit of its own. */
-final class EarlyMessages {
+import quickfix.Message;
+import quickfix.MessageQueue;
+
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** Keeps the messages for QuickFIX/J that have arrived while one before them is missing. */
+final class EarlyMessages implements MessageQueue {
     private static final int COUNT_MAX = 1_000;
 
-    private int count;
-    /** Those that a SequenceReset has passed, which stay in its queue. */
-    private int skippedCount;
-    private int highestNumber;
+    private final NavigableMap<Integer, Message> kept = new TreeMap<>();
     private int newestNumber;
     /** The MsgSeqNum from which messages were last asked for. */
     private int requestedNumber;
 
+    @Override
+    public void enqueue(final int msgSeqNum, final Message message) {
+        kept.put(msgSeqNum, message);
+    }
+
+    @Override
+    public Message dequeue(final int msgSeqNum) {
+        return kept.remove(msgSeqNum);
+    }
+
+    /** Drops those below a number, which a SequenceReset has passed. */
+    @Override
+    public void dequeueMessagesUpTo(final int msgSeqNum) {
+        kept.headMap(msgSeqNum).clear();
+    }
+
+    @Override
+    public void clear() {
+        kept.clear();
+    }
+
     /** @param expected the MsgSeqNum that the session expects */
     void onReceived(final int msgSeqNum, final int expected) {
         newestNumber = msgSeqNum;
-        if (expected > highestNumber) {
-            count = 0;
-        }
-        if (msgSeqNum > expected) {
-            count++;
-            highestNumber = Math.max(highestNumber, msgSeqNum);
-        }
-    }
-
-    void onSkipped() {
-        skippedCount += count;
-        count = 0;
+        dequeueMessagesUpTo(expected);
     }
 
     void onRequested(final int expected) {
@@ -38,16 +51,12 @@ final class EarlyMessages {
         return newestNumber > expected && requestedNumber != expected;
     }
 
-    void onNumbersRestarted() {
-        highestNumber = 0;
+    /** Whether the newest message is early, and there is no room for it. */
+    boolean areTooMany(final int expected) {
+        return newestNumber > expected && kept.size() >= COUNT_MAX;
     }
 
-    boolean areTooMany() {
-        return count + skippedCount > COUNT_MAX;
-    }
-
-    /** Whether the queue has any. */
-    boolean areKept(final int expected) {
-        return skippedCount > 0 || highestNumber >= expected;
+    boolean areKept() {
+        return !kept.isEmpty();
     }
 }

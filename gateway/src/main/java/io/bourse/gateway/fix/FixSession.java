@@ -57,6 +57,7 @@ final class FixSession extends ApplicationAdapter {
     private static final int TICK_MS = 1_000;
 
     private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final EarlyMessages early = new EarlyMessages();
     private final SentMessages sent;
     private final ChannelHandlerContext context;
     private final Session session;
@@ -108,10 +109,10 @@ final class FixSession extends ApplicationAdapter {
             requests, orders, slowAnswers, server.catalogue());
         progress = new StoredProgress(this, publisher, requests, reports);
         session = QuickFixSessions.create(this, logon.compId(), context.channel().id().asLongText(),
-            logon.nextExpected() != 0 || logon.msgSeqNum() == 1);
+            logon.nextExpected() != 0 || logon.msgSeqNum() == 1, early);
         sent = (SentMessages) session.getStore();
         inbox = new Inbox(this, session, context, received, new RequestBudget(server.requestsPerSecond(), System.nanoTime()),
-            requests, progress);
+            requests, progress, early);
         session.setHeartBeatInterval(logon.heartbeatSeconds());
         try {
             session.setNextTargetMsgSeqNum(isAnew ? logon.msgSeqNum() : expected);
@@ -365,7 +366,7 @@ final class FixSession extends ApplicationAdapter {
         } catch (final RequestError wrong) {
             throw new RejectLogon(wrong.getMessage());
         }
-        if (inbox.early.areKept(session.getExpectedTargetNum())) {
+        if (early.areKept()) {
             // QuickFIX/J would keep the early messages, and execute them when the new numbers reach theirs.
             throw new RejectLogon("Messages are missing: reset the sequence numbers on a new connection");
         }
@@ -375,7 +376,6 @@ final class FixSession extends ApplicationAdapter {
         numbering++;
         progress.onNumbersRestarted();
         firstSentNumber = 1;
-        inbox.early.onNumbersRestarted();
         requests.onNumbersRestarted();
         session.setHeartBeatInterval(logon.heartbeatSeconds());
         // The client may discard the messages that were on their way under the old numbers.
@@ -399,8 +399,12 @@ final class FixSession extends ApplicationAdapter {
     void pump() {
         isWoken.set(false);
         if (!isClosed) {
+            final boolean hadRoom = hasRoom();
             reports.send();
             queries.send();
+            if (hadRoom) {
+                inbox.excuseBacklog();
+            }
             context.flush();
             readOn();
         }
@@ -434,7 +438,7 @@ final class FixSession extends ApplicationAdapter {
     @Override
     public void toAdmin(final Message message, final SessionID sessionId) {
         if (MsgType.RESEND_REQUEST.equals(Answers.type(message)) || MsgType.LOGON.equals(Answers.type(message))) {
-            inbox.early.onRequested(session.getExpectedTargetNum());
+            early.onRequested(session.getExpectedTargetNum());
         }
     }
 

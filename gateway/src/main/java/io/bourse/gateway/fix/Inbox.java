@@ -28,7 +28,7 @@ final class Inbox {
     /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but answers cannot. */
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
 
-    final EarlyMessages early = new EarlyMessages();
+    private final EarlyMessages early;
     private final FixSession owner;
     private final Session session;
     private final ChannelHandlerContext context;
@@ -39,13 +39,15 @@ final class Inbox {
 
     /** Orders or quotes of the last message. The next message waits until the budget has room for them. */
     private int weight = 1;
+    private long excusedBytes;
     private boolean isHandling;
     private boolean isThrottled;
     private boolean isShut;
 
     Inbox(
         final FixSession owner, final Session session, final ChannelHandlerContext context, final Deque<String> received,
-        final RequestBudget budget, final Requests requests, final StoredProgress progress) {
+        final RequestBudget budget, final Requests requests, final StoredProgress progress, final EarlyMessages early) {
+        this.early = early;
         this.owner = owner;
         this.session = session;
         this.context = context;
@@ -58,6 +60,11 @@ final class Inbox {
     /** The message that is being processed counts as this many requests. */
     void countAs(final int requestCount) {
         weight = requestCount;
+    }
+
+    /** What waits now was sent to a client that had read the rest, so it shows no slow reader. One book can have megabytes. */
+    void excuseBacklog() {
+        excusedBytes = context.channel().bytesBeforeWritable();
     }
 
     /** Ignores all later messages but a Logout. Their numbers are not consumed, so the next gateway asks for them. */
@@ -113,9 +120,9 @@ final class Inbox {
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {
                 early.onReceived(message.getHeader().getInt(MsgSeqNum.FIELD), session.getExpectedTargetNum());
             }
-            if (early.areTooMany()) {
+            if (early.areTooMany(session.getExpectedTargetNum())) {
                 owner.end("Messages from " + session.getExpectedTargetNum() + " on are missing");
-            } else if (context.channel().bytesBeforeWritable() > UNREAD_BYTES_MAX) {
+            } else if (context.channel().bytesBeforeWritable() > UNREAD_BYTES_MAX + excusedBytes) {
                 owner.end("The client does not read its answers");
             } else {
                 session.next(message);
@@ -148,7 +155,7 @@ final class Inbox {
 
     /** QuickFIX/J would count from 1 to the number to drop early messages, which can block the event loop for a minute. */
     void skipTo(final int msgSeqNum) {
-        early.onSkipped();
+        early.dequeueMessagesUpTo(msgSeqNum);
         try {
             session.setNextTargetMsgSeqNum(msgSeqNum);
         } catch (final IOException impossible) {

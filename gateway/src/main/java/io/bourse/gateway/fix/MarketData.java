@@ -186,11 +186,13 @@ final class MarketData implements Subscriptions.Output {
             return;
         }
         for (final MarketView view : book.views) {
-            if (isChanged || view.needsSnapshot) {
+            // A snapshot can be large, so it waits until the client has read the one before, unless trades would be lost.
+            final boolean waitsForReader = view.needsSnapshot && !session.hasRoom() && book.trades.isEmpty();
+            if (!waitsForReader && (isChanged || view.needsSnapshot)) {
                 view.update(List.of(book.bids, book.asks), book.trades).forEach(session::send);
             }
         }
-        book.views.removeIf(view -> !view.terms.isSubscription());
+        book.views.removeIf(view -> !view.terms.isSubscription() && !view.needsSnapshot);
         book.bids.changed().clear();
         book.asks.changed().clear();
         book.trades.clear();

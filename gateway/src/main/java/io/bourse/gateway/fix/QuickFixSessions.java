@@ -7,6 +7,7 @@ import quickfix.DataDictionary;
 import quickfix.DefaultDataDictionaryProvider;
 import quickfix.DefaultMessageFactory;
 import quickfix.DefaultSessionFactory;
+import quickfix.DefaultSessionScheduleFactory;
 import quickfix.MessageUtils;
 import quickfix.Session;
 import quickfix.SessionID;
@@ -34,18 +35,21 @@ final class QuickFixSessions {
 
     /** Loads the data dictionary, so that the first session does not have to wait for it. */
     static void readDictionary() throws IOException {
-        create(new ApplicationAdapter(), "0", "", false).close();
+        create(new ApplicationAdapter(), "0", "", false, new EarlyMessages()).close();
     }
 
     /** Its store is a {@link SentMessages}. */
     static Session create(
-        final Application application, final String clientCompId, final String qualifier, final boolean sendsNextExpected) {
+        final Application application, final String clientCompId, final String qualifier, final boolean sendsNextExpected,
+        final EarlyMessages early) {
         try {
             final SessionSettings settings =
                 new SessionSettings(new ByteArrayInputStream(SETTINGS.getBytes(StandardCharsets.US_ASCII)));
             final SentMessages store = new SentMessages();
             settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
-            final Session session = new DefaultSessionFactory(application, id -> store, null, new DefaultMessageFactory()).create(
+            final DefaultSessionFactory factory = new DefaultSessionFactory(
+                application, id -> store, id -> early, null, new DefaultMessageFactory(), new DefaultSessionScheduleFactory());
+            final Session session = factory.create(
                 new SessionID(FixSession.BEGIN_STRING, FixSession.COMP_ID, "", "", clientCompId, "", "", qualifier), settings);
             final DefaultDataDictionaryProvider dictionaries =
                 (DefaultDataDictionaryProvider) session.getDataDictionaryProvider();

@@ -1,0 +1,240 @@
+package io.bourse.gateway;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.rest.RestClient;
+import io.bourse.gateway.testing.BinaryClient;
+import io.bourse.gateway.testing.RawFixClient;
+import io.bourse.gateway.testing.TestExchange;
+import io.bourse.gateway.testing.WebSocketClient;
+import io.bourse.trading.LogonEncoder;
+import io.bourse.trading.MassQuoteEncoder;
+import io.bourse.trading.NewOrderEncoder;
+import io.bourse.trading.OpenOrdersRequestEncoder;
+import io.bourse.trading.OrderType;
+import io.bourse.trading.ResetProtectionEncoder;
+import io.bourse.trading.SessionCode;
+import io.bourse.trading.Side;
+import io.bourse.trading.TimeInForce;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import quickfix.Message;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+import static io.bourse.gateway.testing.BinaryClient.assertFields;
+import static io.bourse.gateway.testing.FixClient.text;
+import static io.bourse.gateway.testing.TestExchange.ok;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A market maker can withdraw its quotes and sees its fills, also beside a bad quote, a rate limit or a large response. */
+@Timeout(120)
+abstract class MakerCases {
+    private static final String PROTECTION = "117=limits 20001=1000 296=1 302=1 304=1 295=1 299=1";
+    private static final int REQUESTS_PER_SECOND = 15;
+    private static final int ORDERS_AT_ONCE = 500;
+    private static final Consumer<LogonEncoder> SELDOM = logon -> logon.heartbeatMs(30_000);
+
+    private static TestExchange exchange;
+    private static Gateway gateway;
+    private static int instrumentId;
+
+    private RestClient user;
+
+    @BeforeAll
+    static void start() throws Exception {
+        exchange = ProtocolsTest.exchange();
+        exchange.defineAssets("MKA", "MKB", "MKC", "MKQ");
+        instrumentId = exchange.defineMarket("MKA", "MKQ");
+        exchange.defineMarket("MKB", "MKQ");
+        gateway = exchange.gateway(3, "--binary-port", "0", "--fix-port", "0", "--binary-requests-per-second", "100000");
+    }
+
+    @AfterAll
+    static void stop() {
+        exchange.closeOtherGateways();
+    }
+
+    @BeforeEach
+    void createUser() throws Exception {
+        user = exchange.trader("MKA", "MKB", "MKC", "MKQ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90.005, 1, INVALID_PRICE", "0, 1, INVALID_PRICE", "-90, 1, INVALID_PRICE", "90, 1.0005, INVALID_QUANTITY"})
+    void shouldRejectOnlyTheBadSideOfAFixQuote(final String price, final String quantity, final String code) throws Exception {
+        try (RawFixClient maker = new RawFixClient(gateway.fixPort(), user, 1)) {
+            maker.logOn("");
+            maker.send("i", PROTECTION);
+            maker.send("i", fixQuotes("old", "99", "1", "99", "101"));
+            maker.send("i", fixQuotes("new", price, quantity, "90", "92"));
+
+            final Message rejected = maker.await("35=8 150=8 526=new 55=MKA_MKQ 54=1");
+            assertTrue(text(rejected, 58).startsWith(code), rejected::toString);
+            maker.await("35=b 117=new 297=0");
+            assertEquals(List.of("90", "92", "92"), openPrices());
+        } finally {
+            ok(user.delete("/api/v1/orders"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90.005, 1, INVALID_PRICE", "0, 1, INVALID_PRICE", "90, 1.0005, INVALID_QUANTITY", "90, 0, ''"})
+    void shouldRejectOnlyTheBadSideOfARestQuote(final String price, final String quantity, final String code) {
+        ok(user.send("POST", "/api/v1/quotes/protection", "{\"window_ms\":1000}"));
+        restQuotes("99", "1", "99", "101");
+
+        final JsonNode rejected = restQuotes(price, quantity, "90", "92").path("rejected");
+        assertEquals(code, String.join(" ", rejected.findValuesAsText("code")));
+        assertEquals(List.of("90", "92", "92"), openPrices());
+        ok(user.delete("/api/v1/orders"));
+    }
+
+    @Test
+    void shouldWithdrawBinaryQuotesBeyondTheLimitOfRequests() throws Exception {
+        final Gateway strict =
+            exchange.gateway(4, "--binary-port", "0", "--binary-requests-per-second", "" + REQUESTS_PER_SECOND);
+        try (BinaryClient maker = new BinaryClient(strict.binaryPort()).logOn(user, 1, 0)) {
+            maker.await("LogonAck");
+            maker.send(new ResetProtectionEncoder(), reset -> reset.request(1).quoteSetId(1).windowNs(1_000_000_000));
+            maker.send(new MassQuoteEncoder(), binaryQuotes(2, 1, 1));
+            assertFields("request=2 code=0", maker.await(each -> each.name().equals("RequestDone") && each.number("request") == 2,
+                "the response to the quote"));
+
+            // Each of these needs the budget of a whole second, so the second of them finds none.
+            maker.send(new MassQuoteEncoder(), binaryQuotes(3, REQUESTS_PER_SECOND, 1));
+            maker.send(new MassQuoteEncoder(), binaryQuotes(4, REQUESTS_PER_SECOND, 1));
+            maker.send(new MassQuoteEncoder(), binaryQuotes(5, REQUESTS_PER_SECOND, 0));
+
+            assertFields("code=" + SessionCode.THROTTLED.value(), maker.await("RequestRefused"));
+            assertFields("request=5 code=0", maker.await(each -> each.fields().containsKey("request") &&
+                each.number("request") == 5, "the response to the withdrawal"));
+            assertEquals(List.of(), openPrices());
+        }
+    }
+
+    @Test
+    void shouldResetTheFixNumbersOfAConnectionThatBeganWithAGapFill() throws Exception {
+        try (RawFixClient maker = new RawFixClient(gateway.fixPort(), user, 5)) {
+            maker.logOn("");
+            maker.continueWith(Integer.parseInt(text(maker.await("35=2"), 7)));
+            maker.send("4", "123=Y 36=6");
+            maker.continueWith(6);
+            maker.send("i", PROTECTION);
+            maker.send("i", fixQuotes("before", "99", "1", "99", "101"));
+            maker.await("35=b 117=before 297=0");
+
+            maker.continueWith(1);
+            maker.logOn("141=Y");
+            maker.send("i", fixQuotes("after", "90", "1", "90", "92"));
+
+            maker.await("35=b 117=after 297=0");
+            assertEquals(List.of("90", "90", "92", "92"), openPrices());
+        } finally {
+            ok(user.delete("/api/v1/orders"));
+        }
+    }
+
+    @Test
+    void shouldSendEveryFillAfterTheHandshakeOfAUserStream() throws Exception {
+        rest(5_000, instrumentId);
+        ok(user.post("/api/v1/order", Map.of("market", "MKB_MKQ", "side", "BUY", "price", "50", "quantity", "1")));
+        final RestClient taker = exchange.trader("MKB");
+        final String listenKey = user.send(user.request("POST", "/api/v3/userDataStream", "")
+            .header("X-MBX-APIKEY", user.apiKey())).text("listenKey");
+
+        try (WebSocketClient stream = new WebSocketClient(gateway.port(), "/stream?streams=" + listenKey)) {
+            ok(taker.post("/api/v1/order", Map.of("market", "MKB_MKQ", "side", "SELL", "price", "50", "quantity", "1")));
+
+            final JsonNode fill = stream.awaitStream(listenKey);
+            assertEquals("TRADE FILLED", fill.findPath("x").asText() + " " + fill.findPath("X").asText());
+        } finally {
+            ok(user.delete("/api/v1/orders"));
+        }
+    }
+
+    /** Both responses are larger than what may wait for a client that does not read, together with the buffers of the socket. */
+    @Test
+    void shouldKeepASessionThatSendsWhileALargeResponseWaits() throws Exception {
+        final int orderCount = 60_000;
+        final int market = exchange.defineMarket("MKC", "MKQ");
+        rest(orderCount, market);
+        try (BinaryClient binary = new BinaryClient(gateway.binaryPort()).logOn(user, 2, 0, SELDOM);
+            RawFixClient fix = new RawFixClient(gateway.fixPort(), user, 1)) {
+            binary.await("LogonAck");
+            binary.send(new OpenOrdersRequestEncoder(), request -> request.queryId(1));
+            fix.logOn("");
+            for (int view = 1; view <= 4; view++) {
+                fix.send("V", "262=book" + view + " 263=0 264=0 267=1 269=0 146=1 55=MKC_MKQ");
+            }
+            // The list of another session passes through the same log, so both responses have begun when it is complete.
+            assertEquals(orderCount, listedCount(3));
+
+            binary.send(new ResetProtectionEncoder(), reset -> reset.request(1).quoteSetId(2).windowNs(1_000_000_000));
+            fix.send("i", PROTECTION);
+
+            fix.await("35=b 117=limits 297=0");
+            assertFields("count=" + orderCount + " code=0", binary.await("QueryDone"));
+        } finally {
+            ok(user.delete("/api/v1/orders"));
+        }
+    }
+
+    private long listedCount(final int sessionId) throws Exception {
+        try (BinaryClient reader = new BinaryClient(gateway.binaryPort()).logOn(user, sessionId, 0, SELDOM)) {
+            reader.await("LogonAck");
+            reader.send(new OpenOrdersRequestEncoder(), request -> request.queryId(1));
+            return reader.await("QueryDone").number("count");
+        }
+    }
+
+    /** Enters bids of one lot, each at a price of its own. */
+    private void rest(final int count, final int market) throws Exception {
+        try (BinaryClient client = new BinaryClient(gateway.binaryPort()).logOn(user, 1, 0, SELDOM)) {
+            client.await("LogonAck");
+            for (int i = 1; i <= count; i++) {
+                final long request = i;
+                client.send(new NewOrderEncoder(), order -> order.request(request).instrumentId(market).side(Side.BUY)
+                    .orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC).price(request).quantity(1));
+                if (i % ORDERS_AT_ONCE == 0) {
+                    assertFields("code=0", client.await(each -> each.fields().containsKey("request") &&
+                        each.number("request") == request, "the response to " + request));
+                }
+            }
+        }
+    }
+
+    private static Consumer<MassQuoteEncoder> binaryQuotes(final long request, final int count, final long lots) {
+        return message -> {
+            final MassQuoteEncoder.QuotesEncoder quotes = message.request(request).quoteSetId(1).quotesCount(count);
+            for (int i = 0; i < count; i++) {
+                quotes.next().instrumentId(instrumentId).bidPrice(9_900).bidQuantity(lots).askPrice(10_100).askQuantity(lots);
+            }
+        };
+    }
+
+    /** Quotes two markets, of which the first has a bid of its own. */
+    private static String fixQuotes(
+        final String quoteId, final String firstBid, final String firstQuantity, final String bid, final String ask) {
+        return "117=" + quoteId + " 296=1 302=1 304=2 295=2 299=1 55=MKA_MKQ 132=" + firstBid + " 133=" + ask + " 134=" +
+            firstQuantity + " 135=1 299=2 55=MKB_MKQ 132=" + bid + " 133=" + ask + " 134=1 135=1";
+    }
+
+    private JsonNode restQuotes(final String firstBid, final String firstQuantity, final String bid, final String ask) {
+        final String quote = "{'market':'%s','bid_price':'%s','bid_quantity':'%s','ask_price':'%s','ask_quantity':'1'}";
+        return ok(user.send("POST", "/api/v1/quotes", ("{'quotes':[" + quote.formatted("MKA_MKQ", firstBid, firstQuantity, ask) +
+            "," + quote.formatted("MKB_MKQ", bid, "1", ask) + "]}").replace('\'', '"'))).json();
+    }
+
+    private List<String> openPrices() {
+        return ok(user.get("/api/v1/orders")).json().findValuesAsText("price").stream()
+            .map(price -> price.replaceAll("\\.0+$", "")).sorted().toList();
+    }
+}
