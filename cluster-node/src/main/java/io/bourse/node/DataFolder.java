@@ -102,6 +102,11 @@ final class DataFolder implements AutoCloseable {
         }
     }
 
+    /** Whether a member has run on a folder and was stopped on purpose. */
+    static boolean isStoppedCleanly(final Path folder) {
+        return Files.exists(folder.resolve(LOCK)) && Files.notExists(folder.resolve(RUNNING));
+    }
+
     /** Reason why a folder must not be used again; empty if it may be used. */
     static Optional<String> refusal(final Path folder) {
         try {

@@ -52,6 +52,11 @@ public final class NodeOptions extends DataOptions {
         return cores;
     }
 
+    /** Whether the member has run before and was stopped on purpose. It reads the data folder. */
+    public boolean isStoppedCleanly() {
+        return DataFolder.isStoppedCleanly(dataDir());
+    }
+
     @Override
     protected void validate() {
         final int memberCount = endpoints().memberCount();

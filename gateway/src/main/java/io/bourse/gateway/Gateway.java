@@ -50,6 +50,7 @@ import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.EarlierAccounts;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
+import io.bourse.persistence.query.StoredOrders;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
@@ -113,6 +114,13 @@ public final class Gateway implements AutoCloseable {
     /** Starts a gateway on stand-ins for the cluster, the sockets and the stores, as the simulator does. */
     public static Gateway launch(final GatewayOptions options, final Backends backends) {
         return launch(options, gateway -> backends, () -> LOG.error(KindOfExchange.REFUSAL));
+    }
+
+    /** Starts a gateway with real sockets and a real cluster, but without Redis, PostgreSQL and web pages, as a warm-up does. */
+    public static Gateway launch(final GatewayOptions options, final MarketDataView marketData, final StoredOrders orders) {
+        return launch(options, gateway -> new Backends(gateway.openTransport(options, () -> { }),
+            () -> EventLoops.create(options.eventLoops(), "gateway-http"), new Freshness(), marketData, orders, null, null, null,
+            Map.of()), () -> LOG.error(KindOfExchange.REFUSAL));
     }
 
     private static Gateway launch(
@@ -191,11 +199,17 @@ public final class Gateway implements AutoCloseable {
     }
 
     private Backends openBackends(final GatewayOptions options, final Runnable onLost) {
-        final PrincipalKey key = PrincipalKey.read(options.principalKeyFile(), Principal.GATEWAY.named(options.gatewayId()));
         final Postgres postgres = postgres(options);
         final History history = open(new History(postgres, InstantSource.system()));
         final Freshness freshness = new Freshness();
         final MarketDataReader reader = open(MarketDataReader.connect(options.redisUrl(), freshness::isFresh));
+        return new Backends(openTransport(options, onLost),
+            () -> EventLoops.create(options.eventLoops(), "gateway-http"), freshness, reader, history.orders(), history,
+            open(new Overview(postgres)), new EarlierAccounts(postgres), files(options));
+    }
+
+    private AeronTransport openTransport(final GatewayOptions options, final Runnable onLost) {
+        final PrincipalKey key = PrincipalKey.read(options.principalKeyFile(), Principal.GATEWAY.named(options.gatewayId()));
         final AeronConnection aeron =
             open(AeronConnection.connect(options.aeronDir(), options.endpoints(), new Waiting(cores.at(0), 0)));
         aeron.onLost(onLost);
@@ -205,9 +219,7 @@ public final class Gateway implements AutoCloseable {
             clusterLoop = open(new ClusterLoop());
             transport.shareThread(clusterLoop);
         }
-        return new Backends(transport,
-            () -> EventLoops.create(options.eventLoops(), "gateway-http"), freshness, reader, history.orders(), history,
-            open(new Overview(postgres)), new EarlierAccounts(postgres), files(options));
+        return transport;
     }
 
     private void open(

@@ -250,7 +250,8 @@ public final class GatewayOptions extends ClientOptions {
         return operatorPort < 0 ? null : new InetSocketAddress(operatorHost, operatorPort);
     }
 
-    List<URI> gatewayUrls() {
+    /** The URLs of all gateways; empty if the operator has named none. */
+    public List<URI> gatewayUrls() {
         return gatewayUrls;
     }
 
