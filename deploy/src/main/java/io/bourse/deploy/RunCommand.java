@@ -12,6 +12,8 @@ import io.bourse.deploy.metrics.MetricsEndpoint;
 import io.bourse.deploy.recovery.StandbyProcess;
 import io.bourse.deploy.recovery.members.MemberProcess;
 import io.bourse.deploy.roles.RoleLog;
+import io.bourse.deploy.warmup.StartingRole;
+import io.bourse.deploy.warmup.WarmUp;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -64,10 +66,11 @@ final class RunCommand implements Callable<Integer> {
             Security.setProperty("networkaddress.cache.negative.ttl", NAME_CACHE_SECONDS);
             HostNames.requireOneNetwork(host);
             new RoleLog((LoggerContext) LoggerFactory.getILoggerFactory(), host, role).follow();
+            openPrograms();
+            StartingRole.ofInstallation(role, arguments).ifPresent(WarmUp::before);
             serveMetrics(host, role);
             host.value(role, HostFile.TRACES_URL).ifPresent(url -> CommandTelemetry.add(CommandTraces.start(
                 role, url, host.value(role, HostFile.TRACES_RATIO).orElse(CommandTraces.DEFAULT_RATIO), host.caFile(role))));
-            openPrograms();
             if (role == HostRole.MEMBER) {
                 return new MemberProcess(host).run();
             }

@@ -80,6 +80,23 @@ public final class Ports {
     }
 
     /**
+     * First port of a short-lived cluster of one member. It keeps clear of another cluster, whose members may send to ports that
+     * are free at the moment.
+     */
+    public static int clusterPortBaseBeside(final ClusterEndpoints other) {
+        final int otherEnd = other.portBase() + other.memberCount() * ClusterEndpoints.PORTS_PER_MEMBER;
+        for (int i = 0; i < CLUSTER_PORT_BASE_ATTEMPTS; i++) {
+            final int base = ephemeralPort();
+            final int end = base + ClusterEndpoints.PORTS_PER_MEMBER;
+            final boolean isClear = end <= other.portBase() || base >= otherEnd;
+            if (isClear && end <= 65_535 && firstTakenClusterPort(base, 1) == 0) {
+                return base;
+            }
+        }
+        throw new StartupException("no free UDP ports on the loopback address in " + CLUSTER_PORT_BASE_ATTEMPTS + " attempts");
+    }
+
+    /**
      * Binary protocol port of the first gateway: the requested one, or the first with enough free ports around it for the
      * operator's page, the binary protocol and FIX of all gateways.
      */

@@ -14,6 +14,7 @@ import java.util.Optional;
 public final class LocalMetrics {
     /** Distance between the ports of two processes of a role. */
     private static final int PORT_STEP = 10;
+    private static final String BEFORE_NUMBER = "-(?=\\d)";
 
     private LocalMetrics() {
     }
@@ -32,11 +33,15 @@ public final class LocalMetrics {
 
     /** The main class and first arguments of a process such as {@code member-0} or {@code gateway-2}; empty without metrics. */
     public static Optional<String> launcher(final String process) {
-        final String[] parts = process.split("-(?=\\d)");
+        return port(process).map(port -> LocalMetrics.class.getName() + " " + process.split(BEFORE_NUMBER)[0] + " " + port);
+    }
+
+    /** The port of such a process; empty without metrics. */
+    public static Optional<Integer> port(final String process) {
+        final String[] parts = process.split(BEFORE_NUMBER);
         final HostRole role = HostRole.of(parts[0]).orElseThrow();
         final int index = parts.length == 1 ? 0 : Integer.parseInt(parts[1]) - (role == HostRole.MEMBER ? 0 : 1);
-        return Ports.metricsPort()
-            .map(base -> LocalMetrics.class.getName() + " " + role + " " + (base + role.ordinal() + PORT_STEP * index));
+        return Ports.metricsPort().map(base -> base + role.ordinal() + PORT_STEP * index);
     }
 
     /** Serves the metrics of all roles of this process. */

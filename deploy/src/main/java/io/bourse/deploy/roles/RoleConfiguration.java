@@ -2,6 +2,7 @@ package io.bourse.deploy.roles;
 
 import io.bourse.config.Principal;
 import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.metrics.LocalMetrics;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  *
  * @param name      of the process, such as {@code member-0}
  * @param jvmOptions JVM options of the process, in addition to those common to all JVMs
- * @param mainClass main class of the process
+ * @param mainClass main class of the process, with its first arguments
  * @param settings  options of the role
  */
 public record RoleConfiguration(String name, List<String> jvmOptions, String mainClass, List<Setting> settings) {
@@ -37,6 +38,8 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
     static final String PERSISTENCE = "persistence";
 
     private static final String READ_WITH = "# Read with: java ";
+    /** Main class of the roles that warm up. Its first argument is the role. */
+    private static final String WARM_START = "io.bourse.deploy.warmup.WarmStart ";
 
     /** One option with its value and a comment. */
     private record Setting(String comment, String option, String value) {
@@ -50,7 +53,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
     /** Configuration of a cluster member. */
     public static RoleConfiguration member(final Settings settings, final int memberId) {
         final String name = Principal.MEMBER.named(memberId);
-        return new Builder(name, "io.bourse.node.ClusterNode")
+        return new Builder(name, WARM_START + HostRole.MEMBER)
             .jvmOptions(JvmCommand.member(settings.heap()))
             .set("which member of the cluster this is, from 0", "--member-id", memberId)
             .cluster(settings)
@@ -69,7 +72,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
     /** Configuration of a gateway. Each gateway uses the ports after those of the previous one. */
     public static RoleConfiguration gateway(
         final Settings settings, final int number, final ServerAddresses servers, final String aeronDir) {
-        return new Builder(name(GATEWAY, number), "io.bourse.gateway.Gateway")
+        return new Builder(name(GATEWAY, number), WARM_START + HostRole.GATEWAY)
             .set("unique number of this gateway", "--gateway-id", number)
             .principal(settings, Principal.GATEWAY, number)
             .set("address on which REST and WebSocket are served", "--http-host", Settings.HOST)
@@ -118,7 +121,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
         final StringBuilder text = new StringBuilder(1024)
             .append("# Options of ").append(name).append(", written by ./bourse at each start.\n")
             .append(READ_WITH).append(String.join(" ", jvmOptions)).append(' ')
-            .append(LocalMetrics.launcher(name).orElse(mainClass)).append(" @thisfile\n");
+            .append(launcher()).append(" @thisfile\n");
         for (final Setting each : settings) {
             text.append("\n# ").append(each.comment()).append('\n')
                 .append(argument(each)).append('\n');
@@ -130,6 +133,11 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
             throw new StartupException("cannot write " + file + ": " + e, e);
         }
         return file;
+    }
+
+    private String launcher() {
+        return mainClass.startsWith(WARM_START) ? mainClass + LocalMetrics.port(name).map(port -> " " + port).orElse("")
+            : LocalMetrics.launcher(name).orElse(mainClass);
     }
 
     /** Reads the JVM options and the main class from an argument file and appends the file as argument. */
