@@ -68,7 +68,8 @@ record FailoverReport(Series current, Optional<Series> release) {
     }
 
     void print(final PrintWriter out) {
-        out.printf(Locale.ROOT, "The slowest of %,d requests/s as the median of the runs, and the other figures as their sums:%n%n",
+        out.printf(Locale.ROOT,
+            "The slowest of %,d requests/s as the median of the runs, and the other figures as their sums:%n%n",
             FailoverRun.RATE);
         out.printf("%-8s %-14s %12s %8s %17s %10s %7s%n", "", "", "slowest, ms", "failed", "cancelled quotes", "elections",
             release.isPresent() ? "ratio" : "");

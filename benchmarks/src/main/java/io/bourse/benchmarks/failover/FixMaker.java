@@ -137,7 +137,8 @@ final class FixMaker extends SteadyClient {
 
     /** Reports may come again after a Logon. */
     private void onReport(final String message) {
-        final long execId = Long.parseLong(field(message, "17"));
+        // The ExecID of a rejection may have a suffix.
+        final long execId = Long.parseLong(field(message, "17").split("-")[0]);
         final boolean isCancel = "4".equals(field(message, "150")) && !CloseReason.REPLACED.name().equals(field(message, "58"));
         if (execId > lastExecId && isCancel) {
             onQuoteCancelled();

@@ -27,7 +27,7 @@ final class PopulationTest {
     @Test
     void shouldOpenEveryPositionOnceAfterAStaleIndex() throws Exception {
         try (MeasuredExchange exchange = new MeasuredExchange(Path.of("../bourse"), null)) {
-            exchange.start();
+            exchange.start(1);
             final RestClient visitor = RestClient.anonymous(exchange.httpUrl());
             final DemoSetup setup = new DemoSetup(visitor, DemoCredentials.open(exchange.folder().credentials()));
             setup.listPerpetual(Map.of());

@@ -46,8 +46,8 @@ public final class HandoverCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final Progress progress = new Progress(System.out);
-        final Members members =
-            target.host().<Members>map(host -> new Installed(new RemoteMembers(host))).orElseGet(() -> new Local(target.folder()));
+        final Members members = target.host().<Members>map(host -> new Installed(new RemoteMembers(host)))
+            .orElseGet(() -> new Local(target.folder()));
         final int leader = members.leader();
         final OptionalInt successorId = successor == null ? OptionalInt.empty() : OptionalInt.of(successor);
         if (successorId.stream().anyMatch(id -> id < 0 || id >= members.count())) {
