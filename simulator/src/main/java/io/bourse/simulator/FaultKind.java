@@ -3,6 +3,8 @@ package io.bourse.simulator;
 /** The faults of a simulation. */
 enum FaultKind {
     ELECTION(true),
+    /** The leader commits what it has accepted, and a follower takes over at once. */
+    HANDOVER(false),
     MEMBER_KILLED(true),
     /** Every member dies and loses the events that were not synced. */
     POWER_LOSS(true),

@@ -85,6 +85,7 @@ final class Faults {
     private Optional<Active> begin(final FaultKind kind, final long durationNs) {
         return switch (kind) {
             case ELECTION -> exchange.log.leader().flatMap(leader -> once(leader.host().name(), exchange.log::forceElection));
+            case HANDOVER -> exchange.log.leader().flatMap(leader -> once(leader.host().name(), exchange.log::handOver));
             case MEMBER_KILLED -> member().flatMap(member -> kill(List.of(member), false));
             case POWER_LOSS -> kill(runningMembers(), true);
             case MEMBER_ISOLATED -> member().flatMap(member -> Active.until(member.host().name(), member.isolate()));

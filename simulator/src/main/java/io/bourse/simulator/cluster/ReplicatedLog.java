@@ -31,7 +31,7 @@ public final class ReplicatedLog {
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(20);
     /** The default of {@code --leader-timeout}. */
-    private static final long LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LEADER_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(600);
     private static final long SESSION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
     private final List<LogEntry> committed = new ArrayList<>();
@@ -124,6 +124,15 @@ public final class ReplicatedLog {
             while (uncommitted.size() > surviving) {
                 uncommitted.removeLast();
             }
+        }
+    }
+
+    /** Ends the term of the leader without losing an entry. Nothing happens unless it has a majority. */
+    public void handOver() {
+        if (canCommit()) {
+            commit();
+            forceElection();
+            electionNs = scheduler.durationNs(20, 150);
         }
     }
 
