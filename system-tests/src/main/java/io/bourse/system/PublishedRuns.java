@@ -19,7 +19,7 @@ final class PublishedRuns {
     private static final String END = "<!-- generated: end -->";
 
     /** Default leader timeout of the members. */
-    private static final int LEADER_TIMEOUT_MS = 1_000;
+    private static final int LEADER_TIMEOUT_MS = 600;
 
     private final Path root;
 

@@ -45,7 +45,7 @@ final class OptionRangesSystemTest {
         range("connections-per-address", 1, MAX), range("request-weight-per-minute", 1, MAX),
         range("orders-per-10-seconds", 1, MAX), range("sign-ups-per-hour", 1, MAX), range("batch-events", 1, 262_144),
         range("commit-interval-ms", 0, 1_000), range("event-loops", 1, 64), range("drain-seconds", 0, 120),
-        range("background-snapshots-from", 0, 1_000_000_000));
+        range("background-snapshots-from", 0, 1_000_000_000), range("election-timeout", 50, 10_000));
 
     @Test
     void shouldKnowEveryNumberButPortsAndIds() {
