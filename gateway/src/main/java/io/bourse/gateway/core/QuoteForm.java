@@ -14,7 +14,8 @@ import java.util.Optional;
 
 /**
  * The quotes of a request in a text protocol, in ticks and lots. A side that cannot be converted is withdrawn, as the engine does
- * with one that fails a check: its maker no longer wants the old price, and the other sides must not stay at theirs.
+ * with one that fails a check: its maker no longer wants the old price, and the other sides must not stay at theirs. A side
+ * that lacks a field makes the whole request malformed.
  */
 public final class QuoteForm {
     /** The decimal numbers of a side. Without both, the side is withdrawn. */
@@ -50,6 +51,9 @@ public final class QuoteForm {
         try {
             return units(instrument, texts);
         } catch (final RequestError reason) {
+            if (reason.code() == RequestCode.MISSING_FIELD) {
+                throw reason;
+            }
             rejectedSides.add(new RejectedSide(instrument, side, reason));
             return Units.WITHDRAWN;
         }
