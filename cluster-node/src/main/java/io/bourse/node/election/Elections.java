@@ -8,6 +8,7 @@ import io.bourse.schema.members.Activity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -39,7 +40,7 @@ final class Elections {
         this.driver = driver;
         electionTimeoutNs = module.electionTimeoutNs();
         leaderTimeoutNs = module.leaderHeartbeatTimeoutNs();
-        module.random(new Random() {
+        module.random(new Random(ThreadLocalRandom.current().nextLong()) {
             /** Aeron waits for this multiple of half an election timeout before the member stands. */
             @Override
             public double nextDouble() {
