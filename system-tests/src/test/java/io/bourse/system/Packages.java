@@ -7,15 +7,14 @@ import java.util.stream.Stream;
 
 /** What {@code ./bourse package} makes of this build. It runs once for all tests. */
 final class Packages {
-    static final Build BUILD = of(Hosts.ROOT);
+    static final Build BUILD = new Build("target/package", "BOURSE_SKIP_BUILD=1 bash bourse package");
 
     private Packages() {
     }
 
-    /** The packages of a source tree that is built. */
+    /** The packages of a release's source tree. This builds it again, because its usual build has no bill of materials. */
     static Build of(final Path tree) {
-        return new Build(
-            tree.resolve("target/package").toString(), "BOURSE_SKIP_BUILD=1 bash \"${1%/target/package}/bourse\" package");
+        return new Build(tree.resolve("target/package").toString(), "bash \"${1%/target/package}/bourse\" package");
     }
 
     /** The file whose name has this ending. */
