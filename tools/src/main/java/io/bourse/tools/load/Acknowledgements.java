@@ -59,10 +59,10 @@ public final class Acknowledgements {
         return 0;
     }
 
-    /** Longest time between two consecutive acknowledgements that arrived since a time, in ns. */
+    /** Longest time between two consecutive acknowledgements, of which the later one arrived since a time, in ns. */
     public synchronized long longestGapNs(final long fromNs) {
         long longestNs = 0;
-        for (int i = firstSince(fromNs) + 1; i < arrivedNs.size(); i++) {
+        for (int i = Math.max(1, firstSince(fromNs)); i < arrivedNs.size(); i++) {
             longestNs = Math.max(longestNs, arrivedNs.getLong(i) - arrivedNs.getLong(i - 1));
         }
         return longestNs;
