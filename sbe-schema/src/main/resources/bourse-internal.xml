@@ -47,6 +47,7 @@
       <type name="length" primitiveType="uint16"/>
       <type name="varData" primitiveType="uint8" length="0"/>
     </composite>
+    <type name="sourcePrices" primitiveType="int64" length="8"/>
     <type name="rowPiece" primitiveType="uint8" length="124"/>
 
     <composite name="packed2" description="Up to 18 characters">
@@ -313,6 +314,12 @@
     <enum name="EventFormat" encodingType="uint8">
       <validValue name="EXPANDED" description="An EventPacket for each command">0</validValue>
       <validValue name="COMPACT" description="A CompactPacket for each log entry">1</validValue>
+      <validValue name="PACKED" description="A PackedPacket for each log entry. Only under the rules of 0.12 and later">2</validValue>
+    </enum>
+    <enum name="OrderStage" encodingType="uint8">
+      <validValue name="WORKING">0</validValue>
+      <validValue name="PENDING" description="It waits for the end of the working order of its list">1</validValue>
+      <validValue name="UNTRIGGERED" description="It is a stop that waits for its trigger">2</validValue>
     </enum>
     <enum name="TradeParty" encodingType="uint8">
       <validValue name="MAKER">0</validValue>
@@ -904,7 +911,7 @@
 
   <!-- ======== events: recorded in packets, which the leader also sends to gateways ======== -->
 
-  <sbe:message name="CommandStart" id="93" description="A record that gives the header of the next event. Without it, an event after a CommandResult is 1 ns later and has the index 0">
+  <sbe:message name="CommandStart" id="93" description="A record that gives the header of the next event. Without it, an event after a CommandResult is 1 ns later and has the index 0. The descriptions of that event follow these fields, see OrderDescription">
     <field name="timestampNs" id="1" type="int64"/>
     <field name="indexInCommand" id="2" type="int32"/>
   </sbe:message>
@@ -1051,7 +1058,7 @@
     <field name="preventedLots" id="11" type="int64" sinceVersion="1" description="Lost to self-trade prevention"/>
     <field name="reportNumber" id="12" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
-  <sbe:message name="OrderExpired" id="107">
+  <sbe:message name="OrderExpired" id="107" description="An order has expired. If the block continues with an OffBookFill that has an asset, the order was filled instead">
     <field name="header" id="1" type="eventHeader"/>
     <field name="orderId" id="2" type="int64"/>
     <field name="accountId" id="3" type="int64"/>
@@ -1509,7 +1516,7 @@
     <field name="isIsolated" id="18" type="uint8"/>
     <field name="cause" id="19" type="PositionCause"/>
   </sbe:message>
-  <sbe:message name="MarkSet" id="138" description="The state of a perpetual, once a second and at its delisting. Under the rules of 0.11 and later, the block ends with an int64 for each of the 8 index sources: its price, or 0 if it is not fresh">
+  <sbe:message name="MarkSet" id="138" description="The state of a perpetual, once a second and at its delisting. Under the rules of 0.11 and later, the block ends with a SourcePrices">
     <field name="header" id="1" type="eventHeader"/>
     <field name="state" id="2" type="perpetualState"/>
   </sbe:message>
@@ -1519,5 +1526,82 @@
     <field name="markTicks" id="3" type="int64"/>
     <field name="instrumentId" id="4" type="int32"/>
     <field name="round" id="5" type="int32"/>
+  </sbe:message>
+
+  <!-- ======== tails: they have no header, and follow the fields of another message, whose block length tells whether they are there ======== -->
+
+  <sbe:message name="OffBookFill" id="142" description="Follows the fields of an OrderExpired. The order has had one fill of its executed lots at its price, which is no trade">
+    <field name="quoteAmount" id="1" type="int64"/>
+    <field name="quoteAssetId" id="2" type="int32" description="0 if this tail only keeps the place before an OrderDescription, and the order has expired"/>
+  </sbe:message>
+  <sbe:message name="PositionTail" id="143" description="Follows the fields of a PositionChanged under the rules of 0.11 and later. It counts from the fill that opened the position">
+    <field name="realised" id="1" type="int64" description="The realised profit before fees"/>
+    <field name="breakEvenValue" id="2" type="int64" description="The cost, plus the fees and less the realised profit"/>
+  </sbe:message>
+  <sbe:message name="SourcePrices" id="144" description="Follows the fields of a MarkSet">
+    <field name="pricesTicks" id="1" type="sourcePrices" description="By index source; 0 if its price is not fresh"/>
+  </sbe:message>
+  <sbe:message name="OrderDescription" id="145" description="An order after an event. Under the rules of 0.12 and later, it follows the fields of OrderAmended, OrderTriggered and OrderCancelled, and the OffBookFill of an OrderExpired. Trade and PreventedMatch have that of the maker and then that of the taker. Its zero bytes are left out, see io.bourse.wire.OrderDescriptions">
+    <field name="timestampNs" id="1" type="int64" description="Time of entry"/>
+    <field name="sessionId" id="2" type="int64"/>
+    <field name="quoteSetId" id="3" type="int32"/>
+    <field name="orderType" id="4" type="OrderType"/>
+    <field name="timeInForce" id="5" type="TimeInForce"/>
+    <field name="selfTradePrevention" id="6" type="SelfTradePrevention"/>
+    <field name="cancelOnDisconnect" id="7" type="uint8"/>
+    <field name="priceTicks" id="8" type="int64"/>
+    <field name="quantityLots" id="9" type="int64"/>
+    <field name="clientOrderId" id="10" type="packed4"/>
+    <field name="executedLots" id="11" type="int64"/>
+    <field name="executedQuote" id="12" type="int64"/>
+    <field name="preventedLots" id="13" type="int64"/>
+    <field name="quoteAmount" id="14" type="int64"/>
+    <field name="stopPriceTicks" id="15" type="int64" description="Current trigger price of a stop; else 0"/>
+    <field name="displayLots" id="16" type="int64"/>
+    <field name="expireTimeNs" id="17" type="int64"/>
+    <field name="orderListId" id="18" type="int64"/>
+    <field name="labels" id="19" type="labels"/>
+    <field name="formerClientOrderId" id="20" type="packed4" description="Only if isRenamed is 1"/>
+    <field name="trailingDeltaBasisPoints" id="21" type="int32"/>
+    <field name="stage" id="22" type="OrderStage" description="PENDING also in the OrderAmended with which a pending order enters"/>
+    <field name="isRenamed" id="23" type="uint8" description="1: this event has changed the client order id"/>
+    <field name="triggersProtection" id="24" type="uint8" description="1: this trade has reached a limit of the quote set"/>
+  </sbe:message>
+  <sbe:message name="NetLimit" id="146" description="May follow the fields of a ResetProtection. Rules before 0.12 ignore it">
+    <field name="maxNetLots" id="1" type="int64" description="The difference between the lots bought and sold in a window that triggers the protection; 0: no limit"/>
+  </sbe:message>
+
+  <!-- ======== messages that exist only under the rules of 0.12 and later ======== -->
+
+  <sbe:message name="PackedPacket" id="147" description="Like CompactPacket, but each record has only the bytes that differ from the previous record of its kind, see io.bourse.wire.RecordPacking">
+    <field name="header" id="1" type="eventHeader" description="Header of the first event in the packet"/>
+    <field name="previousChainHash" id="2" type="uint32" description="Chain hash of the preceding event; 0 at the start of the stream"/>
+    <field name="eventCount" id="3" type="uint32" description="Events in the records that follow"/>
+  </sbe:message>
+  <sbe:message name="RulesInForce" id="148" description="Follows the EngineTime of a GatewayLogonReply, in the same egress message">
+    <field name="ruleLevel" id="1" type="int32" description="The second number of the release, such as 12"/>
+  </sbe:message>
+  <sbe:message name="QueryQuotes" id="149" description="Like QueryOpenOrders, but only for the sides of quotes">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="afterOrderId" id="2" type="int64"/>
+    <field name="instrumentId" id="3" type="int32" description="0 for every instrument"/>
+  </sbe:message>
+  <sbe:message name="QueryProtection" id="150" description="Asks for the quote sets of the account">
+    <field name="header" id="1" type="commandHeader"/>
+  </sbe:message>
+  <sbe:message name="ProtectionReply" id="151">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="reportNumber" id="2" type="int64" description="Newest report of the account"/>
+    <group name="quoteSets" id="3" dimensionType="groupSizeEncoding" description="The sums are those of the present window, or of the one that has triggered the protection">
+      <field name="windowNs" id="4" type="int64"/>
+      <field name="maxLots" id="5" type="int64"/>
+      <field name="maxNetLots" id="6" type="int64"/>
+      <field name="lots" id="7" type="int64"/>
+      <field name="netLots" id="8" type="int64" description="Negative if more was sold than bought"/>
+      <field name="fills" id="9" type="int64"/>
+      <field name="maxFills" id="10" type="int32"/>
+      <field name="quoteSetId" id="11" type="int32"/>
+      <field name="isTriggered" id="12" type="uint8"/>
+    </group>
   </sbe:message>
 </sbe:messageSchema>

@@ -39,4 +39,5 @@
   <sbe:message name="SnapshotPlaceholder" id="5" description="Stands for the state until that is written in the background. No member starts from it">
     <field name="sampleHash" id="1" type="int64" description="Hash of all events so far, and of a sample of the live state"/>
   </sbe:message>
+  <sbe:message name="SnapshotPackedEvents" id="6" description="Follows SnapshotBegin if events are recorded in the packed format"/>
 </sbe:messageSchema>

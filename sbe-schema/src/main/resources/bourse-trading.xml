@@ -10,7 +10,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.bourse.trading"
-                   id="510" version="5" semanticVersion="1.5" byteOrder="littleEndian"
+                   id="510" version="6" semanticVersion="1.6" byteOrder="littleEndian"
                    description="Bourse order entry">
   <types>
     <composite name="messageHeader" description="Follows the frame length">
@@ -236,13 +236,20 @@
     <field name="deadlineNs" id="19" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
     <field name="flags" id="30" type="uint8" sinceVersion="5" description="For perpetuals. 1: reduce-only; 2: close-position; 4: triggered by the mark price; 8, in reports: sent by a liquidation; 16: ends with the position; 32: price protection"/>
   </sbe:message>
-  <sbe:message name="MassCancel" id="14" description="Cancels all open orders of the account, or those that match the fields below">
+  <sbe:message name="MassCancel" id="14" description="Cancels the open orders of one side, or of both if side is 255. Prefer CancelAllOrders for both, because a side that is left at 0 means only bids">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="instrumentId" id="3" type="int32" description="0 forevery instrument"/>
     <field name="side" id="4" type="Side" description="255 for both"/>
     <field name="onlySession" id="5" type="uint8" description="1: only orders of this session"/>
     <field name="deadlineNs" id="6" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
+  </sbe:message>
+  <sbe:message name="CancelAllOrders" id="43" sinceVersion="6" description="Cancels open orders of both sides. With its optional fields left at 0, it cancels all orders of the account">
+    <field name="request" id="1" type="int64"/>
+    <field name="sendTimeNs" id="2" type="int64"/>
+    <field name="deadlineNs" id="3" type="int64" description="As in NewOrder"/>
+    <field name="instrumentId" id="4" type="int32" description="0 for every instrument"/>
+    <field name="onlySession" id="5" type="uint8" description="1: only orders of this session"/>
   </sbe:message>
   <sbe:message name="MassQuote" id="15" description="Replaces up to 15 two-sided quotes of a market maker. Each side is a post-only order with cancelOnDisconnect. A new side is reported with OrderAccepted. A changed side is usually reported with OrderAmended and keeps its orderId. If it has traded, it may be replaced instead: OrderClosed, then OrderAccepted. An unchanged side keeps its time priority. For each rejected side there is a QuoteRejected before the RequestDone. The request counts as one request per quote towards the limit of LogonAck">
     <field name="request" id="1" type="int64"/>
@@ -257,7 +264,7 @@
       <field name="instrumentId" id="5" type="int32"/>
     </group>
   </sbe:message>
-  <sbe:message name="ResetProtection" id="16" description="Sets the limits of a quote set: before its first quote, and after a fill has reached a limit. In that case all quotes of the set were cancelled (OrderClosed, reason PROTECTION), and MassQuote is rejected with QUOTE_SET_DISABLED 65 until the next ResetProtection">
+  <sbe:message name="ResetProtection" id="16" description="Sets the limits of a quote set: before its first quote, and after a fill has reached a limit. In that case there was a ProtectionTriggered, all quotes of the set were cancelled (OrderClosed, reason PROTECTION), and MassQuote is rejected with QUOTE_SET_DISABLED 65 until the next ResetProtection">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="windowNs" id="3" type="int64" description="1 ns to 1 h. A window begins with the first fill after the previous one"/>
@@ -265,6 +272,7 @@
     <field name="maxFills" id="5" type="int32" description="Number of fills per window that triggers the protection; 0: no limit"/>
     <field name="quoteSetId" id="6" type="int32" description="Chosen by the client, at least 1. An account has at most 16 quote sets"/>
     <field name="deadlineNs" id="7" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
+    <field name="maxNetQuantity" id="8" type="int64" sinceVersion="6" description="Difference between the quantities bought and sold in a window that triggers the protection; 0: no limit"/>
   </sbe:message>
 
   <sbe:message name="NewOrderList" id="17" sinceVersion="2" description="Enters orders that depend on each other: all or none. The working order comes first; in a pair, the limit order comes before the stop. The fields of an order are those of NewOrder. The orders are accepted from the last to the first, and each OrderAccepted has the orderListId. RequestDone describes the first order; after a rejection its clientOrderId names the order at fault. A number of orders that does not fit the type is rejected with INVALID_ORDER_LIST 64. Each order counts towards the limit of LogonAck. A list has ended when all its orders have">
@@ -360,6 +368,9 @@
   <sbe:message name="InstrumentsRequest" id="22" description="The response is an Instrument for each instrument, and a QueryDone. From then on, each change of state is sent as an InstrumentStatus, and each change of rules as InstrumentRules">
     <field name="queryId" id="1" type="int64"/>
   </sbe:message>
+  <sbe:message name="ProtectionRequest" id="26" sinceVersion="6" description="The response is a ProtectionStatus for each quote set of the account, and a QueryDone">
+    <field name="queryId" id="1" type="int64"/>
+  </sbe:message>
   <sbe:message name="RetransmitRequest" id="23" sinceVersion="1" description="The response is earlier reports and a QueryDone. New reports continue meanwhile. A Logon needs no RetransmitRequest to resume">
     <field name="queryId" id="1" type="int64"/>
     <field name="firstReport" id="2" type="int64" description="At least 1"/>
@@ -405,7 +416,7 @@
     <field name="strategyType" id="22" type="int64" sinceVersion="3"/>
     <field name="flags" id="30" type="uint8" sinceVersion="5" description="For perpetuals. 1: reduce-only; 2: close-position; 4: triggered by the mark price; 8, in reports: sent by a liquidation; 16: ends with the position; 32: price protection"/>
   </sbe:message>
-  <sbe:message name="Fill" id="111" description="A trade of an order. If both orders of a trade belong to the account, each has its own Fill. The client order id is in the OrderAccepted of the order">
+  <sbe:message name="Fill" id="111" description="A trade of an order. If both orders of a trade belong to the account, each has its own Fill.">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
@@ -419,6 +430,9 @@
     <field name="side" id="11" type="Side"/>
     <field name="isMaker" id="12" type="uint8" description="1: the order was resting"/>
     <field name="feeAssetId" id="13" type="int32" sinceVersion="1" description="Base or quote asset"/>
+    <field name="clientOrderId" id="14" type="int64" sinceVersion="6" description="0 if absent or not numeric, and while a member of release 0.11 leads"/>
+    <field name="quoteSetId" id="15" type="int32" sinceVersion="6" description="Quote set of a quote; 0 for other orders"/>
+    <field name="triggersProtection" id="16" type="uint8" sinceVersion="6" description="1: this fill has reached a limit of its quote set"/>
   </sbe:message>
   <sbe:message name="OrderAmended" id="112" description="The price or quantity of an order has changed, or a pending order of a list has entered the market">
     <field name="report" id="1" type="int64"/>
@@ -502,6 +516,23 @@
     <field name="retryAfterMs" id="3" type="int32" description="Time to wait before a new attempt; 0: waiting does not help"/>
     <field name="code" id="4" type="uint16"/>
   </sbe:message>
+  <sbe:message name="ProtectionTriggered" id="139" sinceVersion="6" description="Directly follows the Fill that has reached a limit of a quote set. The other quotes of the set are cancelled, and it accepts none until the next ResetProtection. Only a client whose Logon has version 6 or later receives it">
+    <field name="fillReport" id="1" type="int64" description="The number of that Fill"/>
+    <field name="timeNs" id="2" type="int64"/>
+    <field name="quoteSetId" id="3" type="int32"/>
+  </sbe:message>
+  <sbe:message name="ProtectionStatus" id="138" sinceVersion="6" description="One quote set, in response to a ProtectionRequest. The sums are those of its present window, or of the one that has triggered the protection">
+    <field name="queryId" id="1" type="int64"/>
+    <field name="windowNs" id="2" type="int64"/>
+    <field name="maxQuantity" id="3" type="int64"/>
+    <field name="maxNetQuantity" id="4" type="int64"/>
+    <field name="quantity" id="5" type="int64"/>
+    <field name="netQuantity" id="6" type="int64" description="Negative if more was sold than bought"/>
+    <field name="fills" id="7" type="int64"/>
+    <field name="maxFills" id="8" type="int32"/>
+    <field name="quoteSetId" id="9" type="int32"/>
+    <field name="isTriggered" id="10" type="uint8" description="1: quotes are rejected until the next ResetProtection"/>
+  </sbe:message>
   <sbe:message name="OpenOrder" id="121" description="One open order, in response to an OpenOrdersRequest">
     <field name="queryId" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64" description="Time of entry"/>
@@ -581,7 +612,7 @@
   </sbe:message>
   <sbe:message name="QueryDone" id="125" description="Ends the response to a query">
     <field name="queryId" id="1" type="int64"/>
-    <field name="newestReport" id="2" type="int64" description="Newest report reflected in the response; 0 for instruments"/>
+    <field name="newestReport" id="2" type="int64" description="The response includes every report up to this one, and no later one; 0 for instruments"/>
     <field name="count" id="3" type="int32" description="Number of preceding response messages"/>
     <field name="code" id="4" type="uint16" description="0, or the reason why there are no responses"/>
   </sbe:message>
@@ -634,6 +665,10 @@
     <field name="askQuantity" id="7" type="int64"/>
     <field name="instrumentId" id="8" type="int32"/>
     <field name="isChanged" id="9" type="uint8" description="0: the update has changed neither the best prices nor their quantities"/>
+  </sbe:message>
+  <sbe:message name="BookCurrent" id="140" sinceVersion="6" description="Ends the catching up of a subscription: the book now has every change that the gateway had when it received the Subscribe. It is sent again after each later snapshot. Only a client whose Logon has version 6 or later receives it">
+    <field name="updateId" id="1" type="int64" description="Id of the newest change that was sent"/>
+    <field name="instrumentId" id="2" type="int32"/>
   </sbe:message>
   <sbe:message name="AuctionIndication" id="136" sinceVersion="1" description="What an auction would trade if it ended now. Sent at most every 100 ms, after a change of the book, and never retransmitted. During an auction the book may be crossed. At its end, each trade is an EXECUTE for both orders, and the PublicTrade has the price">
     <field name="price" id="1" type="int64" description="0: the book is not crossed"/>

@@ -6,6 +6,7 @@ import io.bourse.schema.EventHeaderDecoder;
 import io.bourse.schema.EventHeaderEncoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderRecordDecoder;
+import io.bourse.schema.PackedPacketDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -16,7 +17,9 @@ import java.util.zip.CRC32C;
 final class CompactPacketReader {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
 
-    private final UnsafeBuffer packet = new UnsafeBuffer(new byte[EventFrame.MAX_LENGTH]);
+    private final UnsafeBuffer packet = new UnsafeBuffer(new byte[RecordPacking.PLAIN_LENGTH_MAX + Long.BYTES]);
+    private final UnsafeBuffer packed = new UnsafeBuffer(new byte[EventFrame.MAX_LENGTH]);
+    private final RecordPacking packing = new RecordPacking();
     private final EventHeaderDecoder first = new EventHeaderDecoder().wrap(packet, BLOCK);
     private final CommandStartDecoder start = new CommandStartDecoder();
     private final CRC32C crc = new CRC32C();
@@ -30,6 +33,9 @@ final class CompactPacketReader {
     private int recordLength;
     private int readLength;
     private boolean hasUnreadEvent;
+    /** The descriptions of the record's first event. */
+    private int descriptionsOffset;
+    private int descriptionsLength;
     private long timestampNs;
     private int indexInCommand;
 
@@ -40,15 +46,24 @@ final class CompactPacketReader {
     }
 
     void wrap(final DirectBuffer buffer, final int offset, final int length) {
-        buffer.getBytes(offset, packet.byteArray(), 0, length);
+        final boolean isPacked = EventFrame.templateId(buffer, offset) == PackedPacketDecoder.TEMPLATE_ID;
+        final UnsafeBuffer copy = isPacked ? packed : packet;
+        buffer.getBytes(offset, copy.byteArray(), 0, length);
         end = length - EventFrame.TRAILER_LENGTH;
-        checksum = CompactPacketWriter.checksum(crc, packet.byteArray(), end);
-        if (checksum != EventPacketReader.lastChainHash(packet, 0, length)) {
-            throw new IllegalArgumentException("the packet of event " + first.eventSequence() + " has a wrong checksum");
+        checksum = CompactPacketWriter.checksum(crc, copy.byteArray(), end);
+        if (checksum != EventPacketReader.lastChainHash(copy, 0, length)) {
+            throw new IllegalArgumentException(
+                "the packet of event " + EventFrame.eventSequence(copy, 0) + " has a wrong checksum");
+        }
+        if (isPacked) {
+            packet.putBytes(0, packed, 0, EventPacketWriter.FIRST_EVENT);
+            packing.beginPacket();
+            end = packing.unpack(packed, EventPacketWriter.FIRST_EVENT, end, packet, EventPacketWriter.FIRST_EVENT);
         }
         recordOffset = EventPacketWriter.FIRST_EVENT;
         recordLength = 0;
         hasUnreadEvent = false;
+        descriptionsLength = 0;
         timestampNs = first.timestampNs();
         indexInCommand = first.indexInCommand();
     }
@@ -62,6 +77,10 @@ final class CompactPacketReader {
         findEvent();
         readLength = expansion.expand(recordId, recordOffset, recordLength, readLength);
         hasUnreadEvent = readLength < recordLength;
+        if (descriptionsLength > 0) {
+            OrderDescriptions.append(frame, packet, descriptionsOffset, descriptionsLength);
+            descriptionsLength = 0;
+        }
         header.eventSequence(eventSequence).timestampNs(timestampNs).indexInCommand(indexInCommand);
         indexInCommand++;
         if (EventFrame.templateId(frame, 0) == CommandResultDecoder.TEMPLATE_ID) {
@@ -80,6 +99,7 @@ final class CompactPacketReader {
     /** Reads the record without expanding it. The frame only gets its time. */
     OrderRecordDecoder takeOrder() {
         hasUnreadEvent = false;
+        descriptionsLength = 0;
         header.timestampNs(timestampNs);
         endCommand();
         return expansion.order(recordOffset);
@@ -99,6 +119,8 @@ final class CompactPacketReader {
             start.wrap(packet, recordOffset, recordLength, CommandStartDecoder.SCHEMA_VERSION);
             timestampNs = start.timestampNs();
             indexInCommand = start.indexInCommand();
+            descriptionsOffset = recordOffset + CommandStartDecoder.BLOCK_LENGTH;
+            descriptionsLength = recordLength - CommandStartDecoder.BLOCK_LENGTH;
             nextRecord();
         }
     }

@@ -5,6 +5,7 @@ import io.bourse.schema.EventHeaderDecoder;
 import io.bourse.schema.EventPacketDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderRecordDecoder;
+import io.bourse.schema.PackedPacketDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -78,7 +79,7 @@ public final class EventPacketReader {
         frame.putBytes(0, buffer, offset, BLOCK + EventPacketWriter.EVENT_HEADER_LENGTH);
         eventSequence = EventFrame.eventSequence(buffer, offset) - 1;
         indexInCommand = frame.getInt(INDEX_IN_COMMAND, ByteOrder.LITTLE_ENDIAN) - 1;
-        isCompact = EventFrame.templateId(buffer, offset) == CompactPacketDecoder.TEMPLATE_ID;
+        isCompact = EventFrame.templateId(buffer, offset) != EventPacketDecoder.TEMPLATE_ID;
         if (isCompact) {
             records.wrap(buffer, offset, packetLength);
         }
@@ -173,7 +174,8 @@ public final class EventPacketReader {
 
     private static boolean isPacket(final DirectBuffer buffer, final int offset) {
         final int templateId = EventFrame.templateId(buffer, offset);
-        return templateId == CompactPacketDecoder.TEMPLATE_ID || templateId == EventPacketDecoder.TEMPLATE_ID;
+        return templateId == PackedPacketDecoder.TEMPLATE_ID || templateId == CompactPacketDecoder.TEMPLATE_ID ||
+            templateId == EventPacketDecoder.TEMPLATE_ID;
     }
 
     private void passCompact(final int eventCount) {

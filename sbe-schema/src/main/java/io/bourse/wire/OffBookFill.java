@@ -1,6 +1,7 @@
 package io.bourse.wire;
 
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.OffBookFillDecoder;
 import io.bourse.schema.OrderExpiredDecoder;
 import org.agrona.MutableDirectBuffer;
 
@@ -16,10 +17,9 @@ public final class OffBookFill {
     public static final long FIRST_ID = 3_000_000_000_000_000L;
     private static final long END_ID = 3 * FIRST_ID;
 
-    /** The offset of the quote amount in the block, which never moves. */
-    private static final int IN_ORDER_EXPIRED = 134;
-    private static final int ASSET = IN_ORDER_EXPIRED + Long.BYTES;
-    private static final int BLOCK_LENGTH = ASSET + Integer.BYTES;
+    private static final int QUOTE_AMOUNT = OrderExpiredDecoder.BLOCK_LENGTH + OffBookFillDecoder.quoteAmountEncodingOffset();
+    private static final int ASSET = OrderExpiredDecoder.BLOCK_LENGTH + OffBookFillDecoder.quoteAssetIdEncodingOffset();
+    private static final int BLOCK_LENGTH = OrderExpiredDecoder.BLOCK_LENGTH + OffBookFillDecoder.BLOCK_LENGTH;
 
     private OffBookFill() {
     }
@@ -37,18 +37,18 @@ public final class OffBookFill {
     /** Turns the OrderExpired whose message header is at the offset 0 into a fill. */
     public static void append(final MutableDirectBuffer frame, final long quoteAmount, final int quoteAssetId) {
         frame.putShort(0, (short) BLOCK_LENGTH, ByteOrder.LITTLE_ENDIAN);
-        frame.putLong(MessageHeaderEncoder.ENCODED_LENGTH + IN_ORDER_EXPIRED, quoteAmount, ByteOrder.LITTLE_ENDIAN);
+        frame.putLong(MessageHeaderEncoder.ENCODED_LENGTH + QUOTE_AMOUNT, quoteAmount, ByteOrder.LITTLE_ENDIAN);
         frame.putInt(MessageHeaderEncoder.ENCODED_LENGTH + ASSET, quoteAssetId, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Whether an event is a fill of its executed lots at its price. */
     public static boolean isIn(final OrderExpiredDecoder event) {
-        return event.offset() + BLOCK_LENGTH <= event.limit();
+        return event.offset() + BLOCK_LENGTH <= event.limit() && quoteAssetId(event) != 0;
     }
 
     /** The value of that fill in minor units. */
     public static long quoteAmount(final OrderExpiredDecoder event) {
-        return event.buffer().getLong(event.offset() + IN_ORDER_EXPIRED, ByteOrder.LITTLE_ENDIAN);
+        return event.buffer().getLong(event.offset() + QUOTE_AMOUNT, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** The asset of that value. */

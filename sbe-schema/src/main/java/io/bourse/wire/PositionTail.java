@@ -2,6 +2,7 @@ package io.bourse.wire;
 
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.PositionChangedDecoder;
+import io.bourse.schema.PositionTailDecoder;
 import org.agrona.MutableDirectBuffer;
 
 import java.nio.ByteOrder;
@@ -14,10 +15,10 @@ import java.nio.ByteOrder;
  * @param breakEvenValue the cost, plus the fees and less the realised profit
  */
 public record PositionTail(long realised, long breakEvenValue) {
-    /** Its offset in the block, which never moves. */
-    private static final int REALISED = 158;
-    private static final int BREAK_EVEN = REALISED + Long.BYTES;
-    private static final int BLOCK_LENGTH = BREAK_EVEN + Long.BYTES;
+    private static final int REALISED = PositionChangedDecoder.BLOCK_LENGTH + PositionTailDecoder.realisedEncodingOffset();
+    private static final int BREAK_EVEN =
+        PositionChangedDecoder.BLOCK_LENGTH + PositionTailDecoder.breakEvenValueEncodingOffset();
+    private static final int BLOCK_LENGTH = PositionChangedDecoder.BLOCK_LENGTH + PositionTailDecoder.BLOCK_LENGTH;
 
     /** Lengthens the event whose message header is at the offset 0. */
     public static void append(final MutableDirectBuffer frame, final long realised, final long breakEvenValue) {

@@ -2,6 +2,7 @@ package io.bourse.wire;
 
 import io.bourse.schema.MarkSetDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.SourcePricesDecoder;
 import org.agrona.MutableDirectBuffer;
 
 import java.nio.ByteOrder;
@@ -13,9 +14,8 @@ import java.util.List;
  */
 public final class SourceTail {
     /** The number of prices. */
-    public static final int SOURCES = 8;
-    /** Their offset in the block, which never moves. */
-    private static final int IN_MARK_SET = 134;
+    public static final int SOURCES = SourcePricesDecoder.BLOCK_LENGTH / Long.BYTES;
+    private static final int IN_MARK_SET = MarkSetDecoder.BLOCK_LENGTH;
 
     private SourceTail() {
     }
