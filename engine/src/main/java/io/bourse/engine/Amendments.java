@@ -5,7 +5,6 @@ package io.bourse.engine;
  * the book again.
  */
 final class Amendments {
-    private final OpenOrders orders;
     private final OrderLists lists;
     private final Expiries expiries;
     private final UnexpiredOrders live;
@@ -15,10 +14,9 @@ final class Amendments {
     private final Matcher matcher;
 
     Amendments(
-        final OpenOrders orders, final OrderLists lists, final Expiries expiries,
+        final OrderLists lists, final Expiries expiries,
         final UnexpiredOrders live, final Capacity capacity, final MarginChecks margins, final OrderLifecycle lifecycle,
         final Matcher matcher) {
-        this.orders = orders;
         this.lists = lists;
         this.expiries = expiries;
         this.live = live;
@@ -53,7 +51,7 @@ final class Amendments {
             return reason;
         }
         if (!newId.isEmpty()) {
-            orders.rename(order, newId);
+            lifecycle.rename(order, newId);
         }
         if (priceTicks == order.priceTicks && remainingLots <= order.remainingLots) {
             lifecycle.resize(order, remainingLots);

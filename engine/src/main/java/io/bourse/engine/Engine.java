@@ -105,12 +105,12 @@ public final class Engine {
         final OrderValidator validator =
             new OrderValidator(expiries, live, capacity, blockedSessions, storage, rules, margins);
         final Amendments amendments =
-            new Amendments(orders, lists, expiries, live, capacity, margins, lifecycle, matcher);
+            new Amendments(lists, expiries, live, capacity, margins, lifecycle, matcher);
         orderCommands =
             new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live, rules);
         orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher);
         quoteCommands = new QuoteCommands(listener, ledger, instruments, orders, validator, amendments, lifecycle,
-            orderCommands, quoteSets);
+            orderCommands, quoteSets, rules);
         transfers = new Transfers(
             limits, listener, ledger, new TransferWindow(limits, hashing, expiries, rules, shares), rules, shares);
         nonces = new Nonces(limits, ledger, hashing);
@@ -411,8 +411,20 @@ public final class Engine {
      */
     public void resetProtection(
         final CommandHeader header, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills) {
+        resetProtection(header, quoteSetId, windowNs, maxLots, maxFills, 0);
+    }
+
+    /**
+     * The same with a limit on the change of position. Rules before 0.12 reject one with INVALID_SETTING.
+     *
+     * @param maxNetLots difference between the lots bought and sold per window that triggers the protection; 0: no limit
+     */
+    public void resetProtection(
+        final CommandHeader header, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills,
+        final long maxNetLots) {
         cycle.begin(header);
-        cycle.end(header, quoteCommands.resetProtection(header.accountId, quoteSetId, windowNs, maxLots, maxFills, result));
+        cycle.end(
+            header, quoteCommands.resetProtection(header.accountId, quoteSetId, windowNs, maxLots, maxFills, maxNetLots, result));
     }
 
     /**
@@ -556,7 +568,18 @@ public final class Engine {
      * until the next command.
      */
     public Order nextOpenOrder(final long accountId, final int instrumentId, final long afterOrderId) {
-        return orderCommands.next(accountId, instrumentId, afterOrderId);
+        return orderCommands.next(accountId, instrumentId, false, afterOrderId);
+    }
+
+    /** Like {@link #nextOpenOrder}, but only for the sides of quotes. */
+    public Order nextQuote(final long accountId, final int instrumentId, final long afterOrderId) {
+        return orderCommands.next(accountId, instrumentId, true, afterOrderId);
+    }
+
+    /** The oldest quote set of an account, which leads to the others; null if there is none. Valid until the next command. */
+    public QuoteSet firstQuoteSet(final long accountId) {
+        final Account account = ledger.account(accountId);
+        return account == null ? null : account.firstQuoteSet;
     }
 
     /** Gives the sums of an asset over all accounts, in constant time. Returns false for an unknown asset. */

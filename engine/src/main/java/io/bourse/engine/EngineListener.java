@@ -102,6 +102,14 @@ public interface EngineListener {
         final long makerPreventedLots, final long takerPreventedLots) {
     }
 
+    /** The trade that is reported next reaches a limit of this quote's set. The cancels of its other quotes follow later. */
+    default void onProtectionTriggered(final Order quote) {
+    }
+
+    /** An order is about to get a new client order id, and still shows the former one. {@link #onOrderAmended} follows. */
+    default void onOrderRenaming(final Order order) {
+    }
+
     /** An order has a new limit, total or open quantity, which it already shows. */
     default void onOrderAmended(final Order order, final boolean keepsPriority) {
     }

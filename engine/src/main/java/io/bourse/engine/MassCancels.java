@@ -31,7 +31,8 @@ final class MassCancels {
     /** Cancels the orders of an instrument (0: all) and session (0: all) that protect no position, and returns their number. */
     int unprotective(final Account account, final int instrumentId, final long sessionId, final CloseReason reason) {
         final long before = lifecycle.cancelledCount();
-        for (int i = 0; i < account.orderIds.size(); i++) {
+        final long filter = OrderFilter.instrument(instrumentId) | OrderFilter.session(sessionId);
+        for (int i = account.orderIds.next(0, filter); i < account.orderIds.size(); i = account.orderIds.next(i + 1, filter)) {
             final Order order = orders.get(account.orderIds.get(i));
             if (isOf(order, instrumentId, sessionId) && !order.protectsPosition()) {
                 lifecycle.cancel(order, reason);
@@ -41,7 +42,8 @@ final class MassCancels {
     }
 
     void exceptStops(final Account account, final int instrumentId, final CloseReason reason) {
-        for (int i = 0; i < account.orderIds.size(); i++) {
+        final long filter = OrderFilter.instrument(instrumentId);
+        for (int i = account.orderIds.next(0, filter); i < account.orderIds.size(); i = account.orderIds.next(i + 1, filter)) {
             final Order order = orders.get(account.orderIds.get(i));
             if (isOf(order, instrumentId, 0) && !order.orderType.isStop()) {
                 lifecycle.cancel(order, reason);
@@ -63,7 +65,8 @@ final class MassCancels {
 
     /** Cancels the quotes of a quote set whose protection was triggered. */
     void ofQuoteSet(final Account account, final int quoteSetId) {
-        for (int i = 0; i < account.orderIds.size(); i++) {
+        final long filter = OrderFilter.QUOTES;
+        for (int i = account.orderIds.next(0, filter); i < account.orderIds.size(); i = account.orderIds.next(i + 1, filter)) {
             final Order order = orders.get(account.orderIds.get(i));
             if (order != null && order.details.quoteSetId == quoteSetId) {
                 lifecycle.cancel(order, CloseReason.PROTECTION);
@@ -76,7 +79,9 @@ final class MassCancels {
         final Account account, final int instrumentId, final Side side, final long sessionId, final boolean flaggedOnly,
         final CloseReason reason) {
         final long before = lifecycle.cancelledCount();
-        for (int i = 0; i < account.orderIds.size(); i++) {
+        final long filter = OrderFilter.instrument(instrumentId) | OrderFilter.side(side) | OrderFilter.session(sessionId) |
+            (flaggedOnly ? OrderFilter.CANCELLED_ON_DISCONNECT : OrderFilter.ALL);
+        for (int i = account.orderIds.next(0, filter); i < account.orderIds.size(); i = account.orderIds.next(i + 1, filter)) {
             final Order order = orders.get(account.orderIds.get(i));
             if (isOf(order, instrumentId, sessionId) && (side == null || order.side == side) &&
                 (!flaggedOnly || order.cancelOnDisconnect)) {

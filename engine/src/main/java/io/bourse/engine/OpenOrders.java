@@ -146,7 +146,7 @@ final class OpenOrders {
 
     /** Adds a registered order to the list of its account; its id must be the highest so far. */
     void addToAccount(final Order order) {
-        order.account.orderIds.append(order.orderId, books);
+        order.account.orderIds.append(order.orderId, OrderFilter.tag(order), books);
         order.account.master.openOrderCount++;
     }
 

@@ -163,6 +163,16 @@ public final class Order extends Keyed {
         return details.stopPriceTicks;
     }
 
+    /** Whether it is a stop that has not been triggered. */
+    public boolean awaitsTrigger() {
+        return orderType.isStop() && !triggered;
+    }
+
+    /** Whether it is a pending order whose working order has not ended. */
+    public boolean awaitsWorkingOrder() {
+        return location == OrderLocation.PENDING;
+    }
+
     /** Distance of a trailing stop, basis points; else 0. */
     public int trailingDeltaBasisPoints() {
         return details.trailingDeltaBasisPoints;

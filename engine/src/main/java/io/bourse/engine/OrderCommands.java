@@ -238,13 +238,14 @@ final class OrderCommands {
     }
 
     /** The account's open order with the lowest id above afterOrderId. Read only. */
-    Order next(final long accountId, final int instrumentId, final long afterOrderId) {
+    Order next(final long accountId, final int instrumentId, final boolean onlyQuotes, final long afterOrderId) {
         final Account account = ledger.account(accountId);
         if (account == null) {
             return null;
         }
         final OrderIdList ids = account.orderIds;
-        for (int i = ids.above(afterOrderId); i < ids.size(); i++) {
+        final long filter = OrderFilter.instrument(instrumentId) | (onlyQuotes ? OrderFilter.QUOTES : OrderFilter.ALL);
+        for (int i = ids.next(ids.above(afterOrderId), filter); i < ids.size(); i = ids.next(i + 1, filter)) {
             final Order order = orders.get(ids.get(i));
             if (order != null && (instrumentId == 0 || order.instrument.instrumentId == instrumentId)) {
                 return order;

@@ -16,6 +16,8 @@ final class OrderIdList {
     private static final long[] NONE = {};
 
     private long[] ids = NONE;
+    /** See {@link OrderFilter}. */
+    private int[] tags;
     private int size;
     /** While ended orders are being removed, a gap separates the ids that were checked and kept from the others. */
     private int keptCount;
@@ -30,6 +32,21 @@ final class OrderIdList {
         return ids[index < keptCount ? index : index + gapLength];
     }
 
+    /** The first index from this one on whose order may pass an {@link OrderFilter}; the size if there is none. */
+    int next(final int fromIndex, final long filter) {
+        final int kept = next(fromIndex, keptCount, filter);
+        return kept < keptCount ? kept : next(Math.max(fromIndex, keptCount) + gapLength, size + gapLength, filter) - gapLength;
+    }
+
+    private int next(final int from, final int to, final long filter) {
+        for (int i = from; i < to; i++) {
+            if (OrderFilter.passes(filter, tags[i])) {
+                return i;
+            }
+        }
+        return to;
+    }
+
     /** Index of the first id above this one. */
     int above(final long orderId) {
         return keptCount > 0 && orderId < ids[keptCount - 1] ? above(orderId, 0, keptCount) :
@@ -42,12 +59,13 @@ final class OrderIdList {
     }
 
     /** Appends the id of a new order; it must be the highest so far. */
-    void append(final long orderId, final OrderBooks open) {
+    void append(final long orderId, final int tag, final OrderBooks open) {
         // The checks begin early enough to end before the array is full.
         if (size + gapLength >= ids.length - ids.length / CHECKS_PER_APPEND) {
             makeRoom(open);
         }
         ids[size + gapLength] = orderId;
+        tags[size + gapLength] = tag;
         size++;
     }
 
@@ -69,6 +87,7 @@ final class OrderIdList {
                 size--;
             } else {
                 ids[keptCount] = orderId;
+                tags[keptCount] = tags[keptCount + gapLength];
                 keptCount++;
             }
         }
@@ -79,6 +98,7 @@ final class OrderIdList {
         gapLength = 0;
         if (size > ids.length / 2 || ids == NONE) {
             ids = Arrays.copyOf(ids, Math.max(INITIAL_LENGTH, 2 * ids.length));
+            tags = tags == null ? new int[ids.length] : Arrays.copyOf(tags, ids.length);
         }
     }
 }

@@ -187,6 +187,12 @@ final class OrderLifecycle implements DueTask {
         triggered.onWorkingEnded(order);
     }
 
+    /** Gives an open order a client order id that no other one has. The caller reports an amend. */
+    void rename(final Order order, final ClientOrderId id) {
+        listener.onOrderRenaming(order);
+        orders.rename(order, id);
+    }
+
     /** Reduces the open quantity of an order that is in no book; it may stay the same. */
     void lower(final Order order, final long remainingLots) {
         order.quantityLots -= order.remainingLots - remainingLots;

@@ -16,6 +16,7 @@ final class QuoteCommands {
     private final OrderLifecycle lifecycle;
     private final OrderCommands orderCommands;
     private final QuoteSets quoteSets;
+    private final Rules rules;
     /** The order of a side. Only instrument, price, quantity, session and quote set change. */
     private final OrderRequest request = new OrderRequest();
     /** Results of single sides are not reported. */
@@ -24,7 +25,7 @@ final class QuoteCommands {
     QuoteCommands(
         final EngineListener listener, final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders,
         final OrderValidator validator, final Amendments amendments, final OrderLifecycle lifecycle,
-        final OrderCommands orderCommands, final QuoteSets quoteSets) {
+        final OrderCommands orderCommands, final QuoteSets quoteSets, final Rules rules) {
         this.listener = listener;
         this.ledger = ledger;
         this.instruments = instruments;
@@ -34,6 +35,7 @@ final class QuoteCommands {
         this.lifecycle = lifecycle;
         this.orderCommands = orderCommands;
         this.quoteSets = quoteSets;
+        this.rules = rules;
         request.orderType = OrderType.LIMIT_MAKER.code();
         request.timeInForce = TimeInForce.GTC.code();
         request.cancelOnDisconnect = true;
@@ -41,13 +43,13 @@ final class QuoteCommands {
 
     RejectReason resetProtection(
         final long accountId, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills,
-        final CommandResult result) {
+        final long maxNetLots, final CommandResult result) {
         final Account account = ledger.account(accountId);
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         result.subjectId = quoteSetId;
-        return quoteSets.reset(account, quoteSetId, windowNs, maxLots, maxFills);
+        return quoteSets.reset(account, quoteSetId, windowNs, maxLots, maxFills, maxNetLots);
     }
 
     /** Checks the form of all quotes before the first one is replaced. */
@@ -85,22 +87,35 @@ final class QuoteCommands {
         if (instruments.get(quote.instrumentId) == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
+        final RejectReason reason = rules.since(RuleLevel.V0_12) ? null : checkSidesBefore012(quote);
+        if (reason != null) {
+            return reason;
+        }
+        final boolean hasBothSides = quote.bidQuantityLots > 0 && quote.askQuantityLots > 0 && quote.askPriceTicks > 0;
+        return hasBothSides && quote.bidPriceTicks >= quote.askPriceTicks ? RejectReason.QUOTE_CROSSED : null;
+    }
+
+    /** Under earlier rules, an impossible side rejects the whole request. */
+    private static RejectReason checkSidesBefore012(final Quote quote) {
         if (quote.bidQuantityLots < 0 || quote.askQuantityLots < 0) {
             return RejectReason.INVALID_QUANTITY;
         }
-        final boolean hasBid = quote.bidQuantityLots != 0;
-        final boolean hasAsk = quote.askQuantityLots != 0;
-        if (hasBid && quote.bidPriceTicks <= 0 || hasAsk && quote.askPriceTicks <= 0) {
-            return RejectReason.INVALID_PRICE;
+        final RejectReason ofBid = checkSide(quote.bidPriceTicks, quote.bidQuantityLots);
+        return ofBid == null ? checkSide(quote.askPriceTicks, quote.askQuantityLots) : ofBid;
+    }
+
+    private static RejectReason checkSide(final long priceTicks, final long quantityLots) {
+        if (quantityLots < 0) {
+            return RejectReason.INVALID_QUANTITY;
         }
-        return hasBid && hasAsk && quote.bidPriceTicks >= quote.askPriceTicks ? RejectReason.QUOTE_CROSSED : null;
+        return quantityLots > 0 && priceTicks <= 0 ? RejectReason.INVALID_PRICE : null;
     }
 
     /** Replaces both sides. If the new bid reaches the old ask, the ask is moved first, so that the two never meet. */
     private void replace(final Quote quote, final Account account, final long timestampNs, final CommandResult result) {
         final Instrument instrument = instruments.get(quote.instrumentId);
         final Order ask = orders.quote(account, request.quoteSetId, instrument, Side.SELL);
-        final boolean askFirst = ask != null && quote.bidQuantityLots != 0 && quote.bidPriceTicks >= ask.priceTicks;
+        final boolean askFirst = ask != null && quote.bidQuantityLots > 0 && quote.bidPriceTicks >= ask.priceTicks;
         if (askFirst) {
             replace(instrument, account, Side.SELL, quote.askPriceTicks, quote.askQuantityLots, timestampNs, result);
         }
@@ -120,9 +135,12 @@ final class QuoteCommands {
             }
             return;
         }
-        final RejectReason reason = order != null && order.sessionId == request.sessionId
-            ? change(order, priceTicks, quantityLots, timestampNs)
-            : enter(instrument, account, side, order, priceTicks, quantityLots, timestampNs);
+        RejectReason reason = checkSide(priceTicks, quantityLots);
+        if (reason == null) {
+            reason = order != null && order.sessionId == request.sessionId ?
+                change(order, priceTicks, quantityLots, timestampNs) :
+                enter(instrument, account, side, order, priceTicks, quantityLots, timestampNs);
+        }
         if (reason != null) {
             if (order != null) {
                 // The market maker does not want to trade at the old price any more.

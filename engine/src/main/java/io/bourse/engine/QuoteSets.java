@@ -55,7 +55,11 @@ final class QuoteSets {
 
     /** Sets the limits of a quote set, starts to count anew and accepts quotes. Creates the set if it does not exist. */
     RejectReason reset(
-        final Account account, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills) {
+        final Account account, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills,
+        final long maxNetLots) {
+        if (maxNetLots < 0 || maxNetLots > 0 && !rules.since(RuleLevel.V0_12)) {
+            return RejectReason.INVALID_SETTING;
+        }
         if (quoteSetId < 1 || windowNs < 1 || windowNs > WINDOW_MAX_NS || maxLots < 0 || maxFills < 0) {
             return RejectReason.INVALID_SETTING;
         }
@@ -68,9 +72,8 @@ final class QuoteSets {
         set.windowNs = windowNs;
         set.maxLots = maxLots;
         set.maxFills = maxFills;
-        set.startNs = 0;
-        set.lots = 0;
-        set.fills = 0;
+        set.maxNetLots = maxNetLots;
+        set.beginWindow(0);
         set.isEnabled = true;
         return null;
     }
@@ -171,21 +174,25 @@ final class QuoteSets {
         all.remove(set.link);
     }
 
-    /** Counts a fill of a quote. Only in an auction can a quote trade again after its set was triggered. */
-    void onFill(final Order quote, final long lots, final long nowNs) {
+    /**
+     * Counts a fill of a quote, and returns whether it triggers the protection. Only in an auction can a quote trade again after
+     * its set was triggered.
+     */
+    boolean onFill(final Order quote, final long lots, final long nowNs) {
         final QuoteSet set = find(quote.account, quote.details.quoteSetId);
         if (!set.isEnabled) {
-            return;
+            return false;
         }
-        if (set.fills == 0 || nowNs - set.startNs >= set.windowNs) {
-            set.startNs = nowNs;
-            set.lots = 0;
-            set.fills = 0;
+        if (!set.isInWindow(nowNs)) {
+            set.beginWindow(nowNs);
         }
         set.fills++;
-        // Without a limit, the sum may not fit. Then it stays at the maximum.
-        set.lots = Math.min(set.lots, Long.MAX_VALUE - lots) + lots;
-        if (set.maxFills != 0 && set.fills >= set.maxFills || set.maxLots != 0 && set.lots >= set.maxLots) {
+        set.lots = saturatedSum(set.lots, lots);
+        // Earlier rules do not store this sum, so a member that starts from a snapshot would have another one.
+        if (rules.since(RuleLevel.V0_12)) {
+            set.netLots = quote.side == Side.BUY ? saturatedSum(set.netLots, lots) : -saturatedSum(-set.netLots, lots);
+        }
+        if (set.hasReachedLimit()) {
             set.isEnabled = false;
             if (firstTriggered == null) {
                 firstTriggered = set;
@@ -194,6 +201,12 @@ final class QuoteSets {
             }
             lastTriggered = set;
         }
+        return !set.isEnabled;
+    }
+
+    /** Without a limit, a sum may not fit. Then it stays at the maximum. */
+    private static long saturatedSum(final long sum, final long lots) {
+        return Math.min(sum, Long.MAX_VALUE - lots) + lots;
     }
 
     /** Cancels the quotes of the sets that an order has triggered. Called when its matching has finished. */

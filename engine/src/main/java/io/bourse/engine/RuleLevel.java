@@ -12,7 +12,9 @@ public enum RuleLevel {
     /** Release 0.10. */
     V0_10(10, 12),
     /** Release 0.11. */
-    V0_11(11, 13);
+    V0_11(11, 13),
+    /** Release 0.12. */
+    V0_12(12, 14);
 
     private static final RuleLevel[] ALL = values();
 

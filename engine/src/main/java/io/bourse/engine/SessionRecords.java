@@ -163,6 +163,10 @@ final class SessionRecords implements StatePart {
             if (rules.since(RuleLevel.V0_9)) {
                 visitor.field("usedNs", set.usedNs);
             }
+            if (rules.since(RuleLevel.V0_12)) {
+                visitor.field("maxNetLots", set.maxNetLots);
+                visitor.field("netLots", set.netLots);
+            }
         }
     }
 
@@ -179,6 +183,12 @@ final class SessionRecords implements StatePart {
         set.fills = in.next();
         set.isEnabled = in.next() != 0;
         set.usedNs = in.since(RuleLevel.V0_9) ? in.next() : 0;
+        if (in.since(RuleLevel.V0_12)) {
+            set.maxNetLots = in.next();
+            set.netLots = in.next();
+            require(set.maxNetLots >= 0 && set.netLots != Long.MIN_VALUE, "a quote set of accountId=", account.accountId,
+                " has a net limit or sum that is not possible");
+        }
         require(quoteSetId >= 1 && set.windowNs >= 1 && set.windowNs <= QuoteSets.WINDOW_MAX_NS && set.maxLots >= 0 &&
             set.maxFills >= 0 && set.startNs >= 0 && set.startNs <= in.timestampNs && set.lots >= 0 && set.fills >= 0 &&
             set.usedNs >= 0 && set.usedNs <= in.timestampNs,

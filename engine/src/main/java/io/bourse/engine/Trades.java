@@ -66,14 +66,21 @@ final class Trades {
         order.check(order.remainingLots >= 0, "has traded more than its quantity");
         order.check(order.locked >= 0, "has spent more than its reservation");
         lifecycle.report(order);
+        if (order.details.quoteSetId != 0) {
+            protect(order, lots);
+        }
         return reserved;
+    }
+
+    private void protect(final Order quote, final long lots) {
+        final boolean isTriggered = quoteSets.onFill(quote, lots, expiries.nowNs);
+        if (isTriggered) {
+            listener.onProtectionTriggered(quote);
+        }
     }
 
     private void updateResting(final Order order, final long lots) {
         order.instrument.book.fill(order.slot, lots);
-        if (order.details.quoteSetId != 0) {
-            quoteSets.onFill(order, lots, expiries.nowNs);
-        }
         if (order.remainingLots == 0) {
             lifecycle.fillMaker(order);
         } else {

@@ -32,7 +32,7 @@ class OrderIdListTest {
             if (random.nextInt(10) < (i / 10_000 % 2 == 0 ? 7 : 3)) {
                 lastId += 1 + random.nextInt(3);
                 index.allocate(lastId);
-                ids.append(lastId, index);
+                ids.append(lastId, (int) OrderFilter.instrument(1 + (int) lastId % 3), index);
                 expected.add(lastId);
             } else if (!expected.isEmpty()) {
                 final Long any = expected.floor(random.nextLong(lastId + 1));
@@ -57,5 +57,13 @@ class OrderIdListTest {
             }
         }
         assertEquals(new ArrayList<>(expected.tailSet(after, false)), open, "-Dseed=" + seed);
+
+        final List<Long> passed = new ArrayList<>();
+        final long filter = OrderFilter.instrument(2);
+        for (int i = ids.next(ids.above(after), filter); i < ids.size(); i = ids.next(i + 1, filter)) {
+            passed.add(ids.get(i));
+        }
+        passed.retainAll(expected);
+        assertEquals(open.stream().filter(id -> id % 3 == 1).toList(), passed, "-Dseed=" + seed);
     }
 }

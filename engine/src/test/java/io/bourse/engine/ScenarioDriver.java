@@ -119,7 +119,7 @@ final class ScenarioDriver {
             case "cancel-list" -> engine.cancelOrderList(header(words[1]), Long.parseLong(words[2]));
             case "quote" -> quote();
             case "reset-protection" -> engine.resetProtection(header(words[1]), Integer.parseInt(words[2]),
-                number("window", 1_000), number("lots", 0), integer("fills", 0));
+                number("window", 1_000), number("lots", 0), integer("fills", 0), number("net", 0));
             case "cancel", "cancel-unfilled" -> cancel();
             case "cancel-all" -> engine.cancelAll(
                 header(words[1]), words.length > 2 && !words[2].contains("=") ? instrumentId(words[2]) : 0,

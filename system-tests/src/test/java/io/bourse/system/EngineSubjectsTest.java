@@ -34,8 +34,8 @@ final class EngineSubjectsTest {
             Account Alarm Asset BlockedSession BlockedSessions Clearing ClientOrderId ClientSession CommandResult DayOrders
             DeadManTimers DiskSpaceReports DueTask EngineListener Expiries Exposures Fees FirstNames IdCount Instrument
             InstrumentChange InstrumentRule InstrumentTable Limits Margining Nonces$Nonce Nonces$Window OpenOrders Order
-            OrderDetails OrderFlags OrderIdList OrderIntent OrderListRequest OrderRequest OrderSearch PriceBand QuoteSet
-            ReferencePrice Shares StopBook Trade TrailingStops Transfer UsedIds Withdrawal""",
+            OrderDetails OrderFilter OrderFlags OrderIdList OrderIntent OrderListRequest OrderRequest OrderSearch PriceBand
+            QuoteSet ReferencePrice Shares StopBook Trade TrailingStops Transfer UsedIds Withdrawal""",
             VALUES),
         /** Balances and their movements. */
         MONEY("""

@@ -16,7 +16,7 @@ public enum CommandKind {
     CANCEL_ORDER_LIST("list"),
     MASS_QUOTE("session", "#set", "bid1", "bidLots1", "ask1", "askLots1", "#instrument1",
         "bid2", "bidLots2", "ask2", "askLots2", "#instrument2", "bid3", "bidLots3", "ask3", "askLots3", "#instrument3"),
-    RESET_PROTECTION("window", "lots", "#fills", "#set"),
+    RESET_PROTECTION("window", "lots", "#fills", "#set", "net"),
     CANCEL("order", "id0", "id1", "id2", "id3"),
     CANCEL_UNFILLED("order", "id0", "id1", "id2", "id3"),
     CANCEL_ALL("#instrument", "#side", "session"),

@@ -91,7 +91,7 @@ final class EngineDriver {
             case NEW_ORDER_LIST -> engine.newOrderList(header, list(command));
             case CANCEL_ORDER_LIST -> engine.cancelOrderList(header, it[0]);
             case MASS_QUOTE -> engine.massQuote(header, quotes(it));
-            case RESET_PROTECTION -> engine.resetProtection(header, (int) it[3], it[0], it[1], (int) it[2]);
+            case RESET_PROTECTION -> engine.resetProtection(header, (int) it[3], it[0], it[1], (int) it[2], it[4]);
             case CANCEL_UNFILLED ->
                 engine.cancelUnfilledOrder(header, it[0], new ClientOrderId().set(it[1], it[2], it[3], it[4]));
             case CANCEL -> engine.cancelOrder(header, it[0], new ClientOrderId().set(it[1], it[2], it[3], it[4]));

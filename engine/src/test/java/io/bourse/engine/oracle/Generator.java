@@ -36,7 +36,7 @@ final class Generator {
         commands.add(command(CommandKind.LOGON, 0, EngineDriver.GATEWAY_ID, 1));
         commands.add(command(CommandKind.LOGON, 0, EngineDriver.OTHER_GATEWAY_ID, 1));
         // Some runs begin with the earlier rules, and some of those are upgraded on the way.
-        commands.add(command(CommandKind.RULES, 0, swarm.pick(8, 9, 10, 11, 11)));
+        commands.add(command(CommandKind.RULES, 0, swarm.pick(8, 9, 10, 11, 12, 12)));
         for (int asset = 1; asset <= ASSETS; asset++) {
             commands.add(command(CommandKind.DEFINE_ASSET, 0, 'A' + asset, 0, asset == 1 ? swarm.pick(0, 2) : 0));
         }
@@ -205,7 +205,7 @@ final class Generator {
                 set(it, swarm.random.nextInt(6), 40_000L * swarm.random.nextInt(8) + swarm.pick(0, 1));
                 return swarm.oneIn(5) ? 0 : account;
             }
-            case RULES -> set(it, swarm.pick(8, 8, 8, 9, 10, 11));
+            case RULES -> set(it, swarm.pick(8, 8, 8, 9, 10, 11, 12));
             case WITH_DEADLINE -> {
                 set(it, nowNs + swarm.pick(-5, -1, 0, 1), 0, 0, 0, 0, swarm.pick(0, 1));
                 orders.name(it, 1);
@@ -216,7 +216,8 @@ final class Generator {
             case END_SESSION -> set(it, 1 + swarm.random.nextInt(3));
             case RESET_PROTECTION -> set(it, 1 + swarm.random.nextInt(2 * swarm.horizonNs),
                 swarm.pick(0, 0, 3, 8) * (1L + swarm.random.nextInt(swarm.quantityMax)), swarm.pick(0, 1, 2, 3, 5),
-                1 + swarm.random.nextInt(swarm.pick(2, 2, 40)));
+                1 + swarm.random.nextInt(swarm.pick(2, 2, 40)),
+                swarm.pick(0, 0, 0, 1, 2) * (1L + swarm.random.nextInt(swarm.quantityMax)));
             case DEAD_MAN_TIMER -> set(it, swarm.pick(0, 1 + swarm.random.nextInt(swarm.horizonNs)));
             case TRANSFER, DEPOSIT, PLAY_MONEY, WITHDRAW -> {
                 // Account 0 pays out collected fees.

@@ -99,7 +99,7 @@ final class NaiveEngine {
     }
 
     private void raiseRules(final int level) {
-        if (level <= state.rules || level > 11) {
+        if (level <= state.rules || level > 12) {
             return;
         }
         if (!state.hasRulesOf9()) {

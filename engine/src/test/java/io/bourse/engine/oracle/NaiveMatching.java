@@ -382,7 +382,7 @@ final class NaiveMatching {
         maker.shown -= lots;
         state.touch(maker);
         final NaiveQuotes.QuoteSet set = state.quoteSet(maker.accountId, maker.quoteSet);
-        if (set != null && !set.disabled && NaiveQuotes.isTooMuch(set, lots, state.nowNs)) {
+        if (set != null && !set.disabled && NaiveQuotes.isTooMuch(set, maker.side == 0 ? lots : -lots, state.nowNs)) {
             state.triggeredSets.add(set);
         }
         if (maker.remaining == 0) {

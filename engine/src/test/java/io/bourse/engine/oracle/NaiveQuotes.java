@@ -18,6 +18,7 @@ final class NaiveQuotes {
         long windowNs;
         long maxLots;
         long maxFills;
+        long maxNet;
         long beganNs;
         long usedNs;
         final List<Long> fills = new ArrayList<>();
@@ -47,6 +48,9 @@ final class NaiveQuotes {
         if (id <= 0 || windowNs <= 0 || windowNs > HOUR_NS || command.field(1) < 0 || command.field(2) < 0) {
             return RejectReason.INVALID_SETTING;
         }
+        if (command.field(4) < 0 || command.field(4) != 0 && state.rules < 12) {
+            return RejectReason.INVALID_SETTING;
+        }
         QuoteSet set = state.quoteSet(command.accountId(), id);
         if (set == null) {
             if (!makeRoom(command.accountId())) {
@@ -61,6 +65,7 @@ final class NaiveQuotes {
         set.windowNs = windowNs;
         set.maxLots = command.field(1);
         set.maxFills = command.field(2);
+        set.maxNet = command.field(4);
         set.fills.clear();
         set.disabled = false;
         return null;
@@ -120,13 +125,13 @@ final class NaiveQuotes {
         if (state.instrument(command.intField(quote + 4)) == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        if (bidLots < 0 || askLots < 0) {
+        if (state.rules < 12 && (bidLots < 0 || askLots < 0)) {
             return RejectReason.INVALID_QUANTITY;
         }
-        if (bidLots > 0 && bid < 1 || askLots > 0 && ask < 1) {
+        if (state.rules < 12 && (bidLots > 0 && bid < 1 || askLots > 0 && ask < 1)) {
             return RejectReason.INVALID_PRICE;
         }
-        return bidLots > 0 && askLots > 0 && ask <= bid ? RejectReason.QUOTE_CROSSED : null;
+        return bidLots > 0 && askLots > 0 && ask > 0 && ask <= bid ? RejectReason.QUOTE_CROSSED : null;
     }
 
     private void side(
@@ -135,8 +140,10 @@ final class NaiveQuotes {
         final long price = command.field(quote + 2 * side);
         final long lots = command.field(quote + 2 * side + 1);
         final NaiveOrder old = state.quote(set, instrument, side);
-        RejectReason reason = null;
-        if (lots > 0) {
+        RejectReason reason = lots < 0 ? RejectReason.INVALID_QUANTITY : null;
+        if (lots > 0 && price < 1) {
+            reason = RejectReason.INVALID_PRICE;
+        } else if (lots > 0) {
             if (old != null && old.session == command.field(Command.QUOTE_SESSION) && old.price == price &&
                 old.remaining == lots) {
                 return;
@@ -185,7 +192,7 @@ final class NaiveQuotes {
         return reason;
     }
 
-    /** Records a fill of a quote and returns whether it triggers the protection. */
+    /** Records a fill of a quote, with negative lots for a sale, and returns whether it triggers the protection. */
     static boolean isTooMuch(final QuoteSet set, final long lots, final long nowNs) {
         if (set.fills.isEmpty() || nowNs >= set.beganNs + set.windowNs) {
             set.fills.clear();
@@ -193,11 +200,14 @@ final class NaiveQuotes {
         }
         set.fills.add(lots);
         BigInteger sum = BigInteger.ZERO;
+        BigInteger net = BigInteger.ZERO;
         for (final long fill : set.fills) {
-            sum = sum.add(BigInteger.valueOf(fill));
+            sum = sum.add(BigInteger.valueOf(fill).abs());
+            net = net.add(BigInteger.valueOf(fill));
         }
         set.disabled = set.maxFills > 0 && set.fills.size() >= set.maxFills ||
-            set.maxLots > 0 && sum.compareTo(BigInteger.valueOf(set.maxLots)) >= 0;
+            set.maxLots > 0 && sum.compareTo(BigInteger.valueOf(set.maxLots)) >= 0 ||
+            set.maxNet > 0 && net.abs().compareTo(BigInteger.valueOf(set.maxNet)) >= 0;
         return set.disabled;
     }
 }

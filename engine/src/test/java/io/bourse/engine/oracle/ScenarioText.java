@@ -63,7 +63,7 @@ final class ScenarioText {
             case CANCEL_ORDER_LIST -> "cancel-list " + account + " " + it[0];
             case MASS_QUOTE -> quoteLine(command);
             case RESET_PROTECTION -> "reset-protection " + account + " " + it[3] + " window=" + it[0] + " lots=" + it[1] +
-                " fills=" + it[2];
+                " fills=" + it[2] + " net=" + it[4];
             case CANCEL_ALL -> "cancel-all " + account + " " + it[0] + " side=" + it[1] + " session=" + it[2];
             case OPEN_SESSION -> "open-session " + account + " " + it[0] + " gateway=" + command.gatewayId();
             case GATEWAY_CLOSED -> "gateway-closed " + it[0];
