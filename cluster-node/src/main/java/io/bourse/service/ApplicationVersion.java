@@ -19,6 +19,7 @@ public final class ApplicationVersion {
     private static final int FIRST_OF_0_9 = SemanticVersion.compose(0, 9, 0);
     private static final int FIRST_OF_0_10 = SemanticVersion.compose(0, 10, 0);
     private static final int FIRST_OF_0_11 = SemanticVersion.compose(0, 11, 0);
+    private static final int FIRST_OF_0_12 = SemanticVersion.compose(0, 12, 0);
 
     private ApplicationVersion() {
     }
@@ -53,7 +54,10 @@ public final class ApplicationVersion {
         if (version < FIRST_OF_0_10) {
             return RuleLevel.V0_9;
         }
-        return version < FIRST_OF_0_11 ? RuleLevel.V0_10 : RuleLevel.V0_11;
+        if (version < FIRST_OF_0_11) {
+            return RuleLevel.V0_10;
+        }
+        return version < FIRST_OF_0_12 ? RuleLevel.V0_11 : RuleLevel.V0_12;
     }
 
     /** Whether a member of this program can follow a leader of a version. */

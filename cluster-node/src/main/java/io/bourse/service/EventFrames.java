@@ -6,12 +6,14 @@ import io.bourse.schema.EventFormat;
 import io.bourse.schema.EventHeaderEncoder;
 import io.bourse.schema.FillRecordEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.OrderExpiredEncoder;
 import io.bourse.schema.TradeEncoder;
 import io.bourse.wire.ChainHash;
 import io.bourse.wire.CompactPacketWriter;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
 import io.bourse.wire.EventPacketWriter;
+import io.bourse.wire.OrderDescriptions;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,6 +33,7 @@ final class EventFrames {
     private final EventPacketWriter packet = new EventPacketWriter();
     private final CompactPacketWriter records = new CompactPacketWriter();
     private final ChainHash chain = new ChainHash();
+    private final UnsafeBuffer descriptions = new UnsafeBuffer(new byte[2 * OrderDescriptions.LENGTH_MAX]);
     private final EventStream stream;
     private final Egress egress;
     private Engine engine;
@@ -41,6 +44,8 @@ final class EventFrames {
     private long logPosition;
     private int indexInCommand;
     private int resultCount;
+    /** Of the next event. */
+    private int descriptionsLength;
 
     EventFrames(final EventStream stream, final Egress egress) {
         this.stream = stream;
@@ -57,12 +62,30 @@ final class EventFrames {
         chainHash = loadedChainHash;
     }
 
-    /** An exchange that began under earlier rules may have readers that know only the expanded format. */
+    /** An exchange that began under earlier rules may have readers that know only the formats of those rules. */
     void onLogEntry(final long timestampNs) {
         if (epoch == 0) {
             epoch = timestampNs;
-            format = engine.ruleLevel().compareTo(RuleLevel.V0_10) < 0 ? EventFormat.EXPANDED : EventFormat.COMPACT;
+            format = newestFormat();
         }
+    }
+
+    /** The newest format that exists under the rules in force. */
+    EventFormat newestFormat() {
+        return switch (engine.ruleLevel()) {
+            case V0_8, V0_9 -> EventFormat.EXPANDED;
+            case V0_10, V0_11 -> EventFormat.COMPACT;
+            case V0_12 -> EventFormat.PACKED;
+        };
+    }
+
+    boolean hasDescriptions() {
+        return engine.ruleLevel().compareTo(RuleLevel.V0_12) >= 0;
+    }
+
+    /** Adds the description that was just encoded to the next event. */
+    void describe(final OrderDescriptions encoded) {
+        descriptionsLength = encoded.store(descriptions.byteArray(), descriptionsLength);
     }
 
     void begin(final long commandLogPosition) {
@@ -103,7 +126,7 @@ final class EventFrames {
         }
         if (records.eventCount() != 0) {
             final int eventCount = records.eventCount();
-            write(records.buffer(), records.finish(), eventCount);
+            write(records.finished(), records.finish(), eventCount);
         }
     }
 
@@ -116,8 +139,9 @@ final class EventFrames {
         format = newFormat;
     }
 
+    /** Whether events are written as records, which the packed format does too. */
     boolean isCompact() {
-        return format == EventFormat.COMPACT;
+        return format != EventFormat.EXPANDED;
     }
 
     CompactPacketWriter records() {
@@ -167,13 +191,16 @@ final class EventFrames {
 
     /** Begins a compact record with one event, in a packet in which it can grow to {@code lengthMax}. Returns its offset. */
     int beginRecord(final int templateId, final int length, final int lengthMax) {
-        if (!records.hasRoom(lengthMax)) {
+        records.endRecord();
+        if (!records.hasRoom(lengthMax, descriptionsLength)) {
             end();
         }
         if (records.eventCount() == 0) {
-            head(records.begin(chainHash));
+            head(records.begin(chainHash, format));
         }
-        final int offset = records.add(templateId, length, engine.timestampNs(), indexInCommand);
+        final int offset =
+            records.add(templateId, length, engine.timestampNs(), indexInCommand, descriptions.byteArray(), descriptionsLength);
+        descriptionsLength = 0;
         countEvent();
         return offset;
     }
@@ -194,6 +221,11 @@ final class EventFrames {
     }
 
     private void publishExpanded() {
+        // A reader of release 0.11 would take an OrderExpired with a longer block for a fill outside the book.
+        if (descriptionsLength > 0 && EventFrame.templateId(frame, 0) != OrderExpiredEncoder.TEMPLATE_ID) {
+            OrderDescriptions.append(frame, descriptions, 0, descriptionsLength);
+        }
+        descriptionsLength = 0;
         final int length = EventFrame.length(frame, 0);
         final int hashed = length - EventFrame.TRAILER_LENGTH;
         final int hash = chain.next(chainHash, frame, 0, hashed);

@@ -27,6 +27,8 @@ import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryPerpetualDecoder;
 import io.bourse.schema.QueryPositionsDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
+import io.bourse.schema.QueryProtectionDecoder;
+import io.bourse.schema.QueryQuotesDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SkipWhileConnectedDecoder;
@@ -61,6 +63,7 @@ final class IngressAdapter {
     private final GatewayLogonDecoder gatewayLogon = new GatewayLogonDecoder();
     private final QueryOrderDecoder queryOrder = new QueryOrderDecoder();
     private final QueryOpenOrdersDecoder queryOpenOrders = new QueryOpenOrdersDecoder();
+    private final QueryQuotesDecoder queryQuotes = new QueryQuotesDecoder();
     private final QueryLimitDecoder queryLimit = new QueryLimitDecoder();
     private final QueryPriceCheckDecoder queryPrice = new QueryPriceCheckDecoder();
     private final QueryAssetTotalsDecoder queryAssetTotals = new QueryAssetTotalsDecoder();
@@ -386,6 +389,11 @@ final class IngressAdapter {
                 queryOpenOrders.wrap(message, HEADER_LENGTH, blockLength, version);
                 replies.openOrders(session, header, queryOpenOrders.afterOrderId(), queryOpenOrders.instrumentId());
             }
+            case QueryQuotesDecoder.TEMPLATE_ID -> {
+                queryQuotes.wrap(message, HEADER_LENGTH, blockLength, version);
+                replies.quotes(session, header, queryQuotes.afterOrderId(), queryQuotes.instrumentId());
+            }
+            case QueryProtectionDecoder.TEMPLATE_ID -> replies.protection(session, header);
             case QueryAssetTotalsDecoder.TEMPLATE_ID -> {
                 queryAssetTotals.wrap(message, HEADER_LENGTH, blockLength, version);
                 replies.assetTotals(session, header, queryAssetTotals.assetId());

@@ -18,6 +18,7 @@ import io.bourse.schema.EndSessionDecoder;
 import io.bourse.schema.ListedOrderDecoder;
 import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.NetLimitDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
@@ -52,6 +53,7 @@ final class OrderCommandAdapter {
     private final CancelOrderListDecoder cancelOrderList = new CancelOrderListDecoder();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
     private final ResetProtectionDecoder resetProtection = new ResetProtectionDecoder();
+    private final NetLimitDecoder netLimit = new NetLimitDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final ClientOrderId newClientOrderId = new ClientOrderId();
     private final OrderRequest request = new OrderRequest();
@@ -104,7 +106,7 @@ final class OrderCommandAdapter {
             case ResetProtectionDecoder.TEMPLATE_ID -> {
                 resetProtection.wrap(message, HEADER_LENGTH, blockLength, version);
                 engine.resetProtection(header, resetProtection.quoteSetId(), resetProtection.windowNs(),
-                    resetProtection.maxLots(), resetProtection.maxFills());
+                    resetProtection.maxLots(), resetProtection.maxFills(), maxNetLots(message, blockLength));
             }
             case OpenSessionDecoder.TEMPLATE_ID ->
                 engine.openSession(header, openSession.wrap(message, HEADER_LENGTH, blockLength, version).sessionId());
@@ -242,6 +244,16 @@ final class OrderCommandAdapter {
         labels(request, message.buffer(), HEADER_LENGTH + LabelTail.IN_REPLACE_ORDER, message.limit());
         engine.replaceOrder(header, message.originalOrderId(), decode(message.originalClientOrderId(), clientOrderId), request,
             since1(version, message.mode()));
+    }
+
+    /** Members of release 0.11 skip the limit, so all members do while its rules are in force. */
+    private long maxNetLots(final DirectBuffer message, final int blockLength) {
+        final boolean hasLimit = blockLength >= ResetProtectionDecoder.BLOCK_LENGTH + NetLimitDecoder.BLOCK_LENGTH;
+        if (!hasLimit || engine.ruleLevel().compareTo(RuleLevel.V0_12) < 0) {
+            return 0;
+        }
+        final int offset = HEADER_LENGTH + ResetProtectionDecoder.BLOCK_LENGTH;
+        return netLimit.wrap(message, offset, NetLimitDecoder.BLOCK_LENGTH, NetLimitDecoder.SCHEMA_VERSION).maxNetLots();
     }
 
     /** Members of release 0.8 skip labels, so all members do while its rules are in force. */

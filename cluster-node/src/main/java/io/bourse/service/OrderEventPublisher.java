@@ -38,12 +38,24 @@ abstract class OrderEventPublisher implements EngineListener {
     private final QuoteRejectedEncoder quoteRejected = new QuoteRejectedEncoder();
     private final TradeEncoder trade = new TradeEncoder();
     private final PreventedMatchEncoder preventedMatch = new PreventedMatchEncoder();
+    private final OrderDescriber describer;
     final EventFrames frames;
     final RecordPublisher records;
 
     OrderEventPublisher(final EventFrames frames) {
         this.frames = frames;
         records = new RecordPublisher(frames);
+        describer = new OrderDescriber(frames);
+    }
+
+    @Override
+    public void onOrderRenaming(final Order order) {
+        describer.onRenaming(order);
+    }
+
+    @Override
+    public void onProtectionTriggered(final Order quote) {
+        describer.onProtectionTriggered(quote);
     }
 
     @Override
@@ -115,6 +127,7 @@ abstract class OrderEventPublisher implements EngineListener {
     public void onTrade(
         final Instrument instrument, final long tradeId, final Order maker, final Order taker,
         final long priceTicks, final long quantityLots, final long quoteAmount, final long makerFee, final long takerFee) {
+        describer.describe(maker, taker);
         records.onTrade(tradeId, maker, taker);
         frames.head(trade.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         trade
@@ -144,6 +157,7 @@ abstract class OrderEventPublisher implements EngineListener {
     public void onPreventedMatch(
         final Instrument instrument, final long preventedMatchId, final Order maker, final Order taker,
         final long priceTicks, final long makerPreventedLots, final long takerPreventedLots) {
+        describer.describe(maker, taker);
         frames.head(preventedMatch.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         preventedMatch
             .preventedMatchId(preventedMatchId)
@@ -166,6 +180,7 @@ abstract class OrderEventPublisher implements EngineListener {
 
     @Override
     public void onOrderAmended(final Order order, final boolean keepsPriority) {
+        describer.describe(order);
         frames.head(orderAmended.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderAmended.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderAmended.clientOrderId());
@@ -183,6 +198,7 @@ abstract class OrderEventPublisher implements EngineListener {
 
     @Override
     public void onOrderTriggered(final Order order, final long lastTradePriceTicks) {
+        describer.describe(order);
         frames.head(orderTriggered.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderTriggered.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderTriggered.clientOrderId());
@@ -197,6 +213,7 @@ abstract class OrderEventPublisher implements EngineListener {
 
     @Override
     public void onOrderCancelled(final Order order, final CloseReason reason) {
+        describer.describe(order);
         if (records.fitsCancelled(order)) {
             records.order(order, order.remainingLots(), io.bourse.schema.CloseReason.get((short) reason.code()));
             return;
@@ -230,6 +247,7 @@ abstract class OrderEventPublisher implements EngineListener {
     }
 
     private void encodeExpired(final Order order, final CloseReason reason) {
+        describer.describe(order);
         frames.head(orderExpired.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderExpired.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderExpired.clientOrderId());

@@ -159,7 +159,8 @@ final class PrincipalMessages {
         if (request.format() == EventFormat.SBE_UNKNOWN) {
             return false;
         }
-        if (request.format() != EventFormat.NULL_VAL) {
+        // A format that the rules do not have yet changes nothing, and the reply shows that.
+        if (request.format() != EventFormat.NULL_VAL && request.format().value() <= events.newestFormat().value()) {
             events.format(request.format());
         }
         replies.eventFormat(session, request.correlationId());

@@ -11,6 +11,7 @@ import io.bourse.engine.Instrument;
 import io.bourse.engine.Labels;
 import io.bourse.engine.Limit;
 import io.bourse.engine.Order;
+import io.bourse.engine.QuoteSet;
 import io.bourse.schema.AssetTotalsReplyEncoder;
 import io.bourse.schema.BalancesReplyEncoder;
 import io.bourse.schema.EngineTimeEncoder;
@@ -23,7 +24,9 @@ import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.OrdersReplyEncoder;
 import io.bourse.schema.PriceCheckReplyEncoder;
+import io.bourse.schema.ProtectionReplyEncoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.RulesInForceEncoder;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.SequenceReplyEncoder;
 import io.bourse.schema.Side;
@@ -54,16 +57,27 @@ final class ReplyPublisher {
     private final ExchangeKindReplyEncoder kindReply = new ExchangeKindReplyEncoder();
     private final EngineTimeEncoder engineTime = new EngineTimeEncoder();
     private final AssetTotals totals = new AssetTotals();
+    private final RulesInForceEncoder rulesInForce = new RulesInForceEncoder();
+    private final ProtectionReplyEncoder protectionReply = new ProtectionReplyEncoder();
+    private final OrderSearch allOrders;
+    private final OrderSearch onlyQuotes;
     private final Engine engine;
     private final EventFrames events;
     private final EventStream stream;
     private final Egress egress;
+
+    @FunctionalInterface
+    private interface OrderSearch {
+        Order next(long accountId, int instrumentId, long afterOrderId);
+    }
 
     ReplyPublisher(final Engine engine, final EventFrames events, final EventStream stream, final Egress egress) {
         this.engine = engine;
         this.events = events;
         this.stream = stream;
         this.egress = egress;
+        allOrders = engine::nextOpenOrder;
+        onlyQuotes = engine::nextQuote;
     }
 
     void gatewayLogon(
@@ -76,7 +90,11 @@ final class ReplyPublisher {
             .eventSequence(events.eventSequence())
             .eventPosition(stream.position())
             .resultCode(code);
-        sendWithTime(session, HEADER_LENGTH + gatewayLogonReply.encodedLength());
+        int length = appendTime(HEADER_LENGTH + gatewayLogonReply.encodedLength());
+        if (SchemaVersions.exists(RulesInForceEncoder.TEMPLATE_ID, engine.ruleLevel())) {
+            length = rulesInForce.wrapAndApplyHeader(buffer, length, messageHeader).ruleLevel(engine.ruleLevel().code()).limit();
+        }
+        egress.send(session, buffer, length);
     }
 
     void liveFeed(final ClientSession session) {
@@ -133,25 +151,35 @@ final class ReplyPublisher {
         if (order != null) {
             encode(orders.next(), order);
         }
-        sendWithTime(session, HEADER_LENGTH + ordersReply.encodedLength());
+        egress.send(session, buffer, appendTime(HEADER_LENGTH + ordersReply.encodedLength()));
     }
 
     void openOrders(
         final ClientSession session, final CommandHeader header, final long afterOrderId, final int instrumentId) {
+        page(session, header, afterOrderId, instrumentId, allOrders);
+    }
+
+    void quotes(final ClientSession session, final CommandHeader header, final long afterOrderId, final int instrumentId) {
+        page(session, header, afterOrderId, instrumentId, onlyQuotes);
+    }
+
+    private void page(
+        final ClientSession session, final CommandHeader header, final long afterOrderId, final int instrumentId,
+        final OrderSearch search) {
         final long accountId = header.accountId;
         final boolean isKnown = engine.account(accountId) != null;
         // Two passes: the group begins with its length, and an order object is valid only until the next one is requested.
-        Order order = isKnown ? engine.nextOpenOrder(accountId, instrumentId, afterOrderId) : null;
+        Order order = isKnown ? search.next(accountId, instrumentId, afterOrderId) : null;
         int count = 0;
         while (order != null && count < ORDERS_PER_PAGE) {
             count++;
-            order = engine.nextOpenOrder(accountId, instrumentId, order.orderId());
+            order = search.next(accountId, instrumentId, order.orderId());
         }
         beginOrders(header, isKnown ? ResultCode.OK : ResultCode.UNKNOWN_ACCOUNT).more((short) (order != null ? 1 : 0));
         final OrdersReplyEncoder.OrdersEncoder orders = ordersReply.ordersCount(count);
         long after = afterOrderId;
         for (int i = 0; i < count; i++) {
-            order = engine.nextOpenOrder(accountId, instrumentId, after);
+            order = search.next(accountId, instrumentId, after);
             encode(orders.next(), order);
             after = order.orderId();
         }
@@ -214,14 +242,29 @@ final class ReplyPublisher {
         egress.send(session, buffer, HEADER_LENGTH + priceReply.encodedLength());
     }
 
-    /** Sends the reply in the buffer. If deadlines are enforced, the engine's time follows it; older gateways ignore that. */
-    private void sendWithTime(final ClientSession session, final int replyLength) {
-        if (!SchemaVersions.exists(EngineTimeEncoder.TEMPLATE_ID, engine.ruleLevel())) {
-            egress.send(session, buffer, replyLength);
-            return;
+    void protection(final ClientSession session, final CommandHeader header) {
+        final QuoteSet first = engine.firstQuoteSet(header.accountId);
+        int count = 0;
+        for (QuoteSet set = first; set != null; set = set.next()) {
+            count++;
         }
-        engineTime.wrapAndApplyHeader(buffer, replyLength, messageHeader).timestampNs(engine.timestampNs());
-        egress.send(session, buffer, replyLength + HEADER_LENGTH + engineTime.encodedLength());
+        final ProtectionReplyEncoder.QuoteSetsEncoder sets = protectionReply.wrapAndApplyHeader(buffer, 0, messageHeader)
+            .correlationId(header.correlationId).reportNumber(reportNumber(header.accountId)).quoteSetsCount(count);
+        for (QuoteSet set = first; set != null; set = set.next()) {
+            final boolean counts = set.isTriggered() || set.isInWindow(Math.max(header.timestampNs, engine.timestampNs()));
+            sets.next().quoteSetId(set.quoteSetId()).isTriggered((short) (set.isTriggered() ? 1 : 0))
+                .windowNs(set.windowNs()).maxLots(set.maxLots()).maxFills(set.maxFills()).maxNetLots(set.maxNetLots())
+                .lots(counts ? set.lots() : 0).fills(counts ? set.fills() : 0).netLots(counts ? set.netLots() : 0);
+        }
+        egress.send(session, buffer, protectionReply.limit());
+    }
+
+    /** If deadlines are enforced, the engine's time follows the reply; older gateways ignore that. Returns the new length. */
+    private int appendTime(final int replyLength) {
+        if (!SchemaVersions.exists(EngineTimeEncoder.TEMPLATE_ID, engine.ruleLevel())) {
+            return replyLength;
+        }
+        return engineTime.wrapAndApplyHeader(buffer, replyLength, messageHeader).timestampNs(engine.timestampNs()).limit();
     }
 
     private boolean hasBalance(final long accountId, final int assetId) {

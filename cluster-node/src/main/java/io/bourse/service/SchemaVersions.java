@@ -33,6 +33,7 @@ import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.ObserveIndexDecoder;
 import io.bourse.schema.ObserveIndexWithKeyDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.PackedPacketDecoder;
 import io.bourse.schema.PayFundDecoder;
 import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
@@ -45,6 +46,8 @@ import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryPerpetualDecoder;
 import io.bourse.schema.QueryPositionsDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
+import io.bourse.schema.QueryProtectionDecoder;
+import io.bourse.schema.QueryQuotesDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.RemoveInstrumentDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
@@ -107,7 +110,8 @@ final class SchemaVersions {
     /** Whether a message of a gateway is a query. All others but the logon are sequenced. */
     static boolean isQuery(final int templateId) {
         return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryPriceCheckDecoder.TEMPLATE_ID ||
-            templateId >= QueryPositionsDecoder.TEMPLATE_ID && templateId <= QueryAtRiskDecoder.TEMPLATE_ID;
+            templateId >= QueryPositionsDecoder.TEMPLATE_ID && templateId <= QueryAtRiskDecoder.TEMPLATE_ID ||
+            templateId == QueryQuotesDecoder.TEMPLATE_ID || templateId == QueryProtectionDecoder.TEMPLATE_ID;
     }
 
     /** Whether a message of a gateway exists at a level of rules. Older members drop the others, so all members must. */
@@ -117,7 +121,8 @@ final class SchemaVersions {
             case V0_9 -> templateId <= AmendAndRenameOrderDecoder.TEMPLATE_ID;
             case V0_10 -> templateId <= QueryAtRiskDecoder.TEMPLATE_ID &&
                 templateId != ListPerpetualWithSafeguardsDecoder.TEMPLATE_ID;
-            case V0_11 -> true;
+            case V0_11 -> templateId < PackedPacketDecoder.TEMPLATE_ID;
+            case V0_12 -> true;
         };
     }
 
@@ -172,6 +177,8 @@ final class SchemaVersions {
             case QueryPositionsDecoder.TEMPLATE_ID -> QueryPositionsDecoder.BLOCK_LENGTH;
             case QueryPerpetualDecoder.TEMPLATE_ID -> QueryPerpetualDecoder.BLOCK_LENGTH;
             case QueryAtRiskDecoder.TEMPLATE_ID -> QueryAtRiskDecoder.BLOCK_LENGTH;
+            case QueryQuotesDecoder.TEMPLATE_ID -> QueryQuotesDecoder.BLOCK_LENGTH;
+            case QueryProtectionDecoder.TEMPLATE_ID -> QueryProtectionDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

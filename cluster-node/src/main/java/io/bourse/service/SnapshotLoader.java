@@ -12,6 +12,7 @@ import io.bourse.schema.snapshot.MessageHeaderDecoder;
 import io.bourse.schema.snapshot.SnapshotBeginDecoder;
 import io.bourse.schema.snapshot.SnapshotCompactEventsDecoder;
 import io.bourse.schema.snapshot.SnapshotEndDecoder;
+import io.bourse.schema.snapshot.SnapshotPackedEventsDecoder;
 import io.bourse.schema.snapshot.SnapshotRecordsDecoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
@@ -241,8 +242,8 @@ final class SnapshotLoader implements StateSource {
         switch (templateId) {
             case SnapshotBeginDecoder.TEMPLATE_ID -> onBegin(buffer, body, length);
             case SnapshotRecordsDecoder.TEMPLATE_ID -> onRecords(buffer, body, length);
-            case SnapshotCompactEventsDecoder.TEMPLATE_ID -> {
-                eventFormat = EventFormat.COMPACT;
+            case SnapshotCompactEventsDecoder.TEMPLATE_ID, SnapshotPackedEventsDecoder.TEMPLATE_ID -> {
+                eventFormat = templateId == SnapshotPackedEventsDecoder.TEMPLATE_ID ? EventFormat.PACKED : EventFormat.COMPACT;
                 checksum.update(message, 0, length);
             }
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, body, length);

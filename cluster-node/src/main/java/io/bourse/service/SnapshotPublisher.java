@@ -10,6 +10,7 @@ import io.bourse.schema.snapshot.MessageHeaderEncoder;
 import io.bourse.schema.snapshot.SnapshotBeginEncoder;
 import io.bourse.schema.snapshot.SnapshotCompactEventsEncoder;
 import io.bourse.schema.snapshot.SnapshotEndEncoder;
+import io.bourse.schema.snapshot.SnapshotPackedEventsEncoder;
 import io.bourse.schema.snapshot.SnapshotRecordsEncoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -74,6 +75,8 @@ final class SnapshotPublisher implements StateVisitor {
         publish(HEADER_LENGTH + begin.encodedLength());
         if (events.format() == EventFormat.COMPACT) {
             publish(new SnapshotCompactEventsEncoder().wrapAndApplyHeader(buffer, 0, messageHeader).limit());
+        } else if (events.format() == EventFormat.PACKED) {
+            publish(new SnapshotPackedEventsEncoder().wrapAndApplyHeader(buffer, 0, messageHeader).limit());
         }
         stateHash.reset();
         engine.accept(this);

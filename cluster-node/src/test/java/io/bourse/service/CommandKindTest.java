@@ -49,6 +49,8 @@ class CommandKindTest {
         // The module derivatives has the oracle of these.
         schema.keySet().removeAll(Set.of("ListPerpetual", "SetPerpetualTerms", "ObserveIndex", "PayFund", "ChangeMargin",
             "ListPerpetualWithSafeguards", "ChangePerpetualTerms", "ControlPerpetual", "ObserveIndexWithKey"));
+        // A NetLimit follows its fields.
+        schema.merge("ResetProtection", 1, Integer::sum);
         final Map<String, Integer> known = new TreeMap<>();
         KINDS.forEach((name, kind) ->
             known.put(name, kind.fieldCount() - (kind == CommandKind.REPLACE ? NOT_IN_A_REPLACE : 0) +

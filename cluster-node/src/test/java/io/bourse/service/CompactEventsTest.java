@@ -7,19 +7,26 @@ import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.EventFormat;
 import io.bourse.schema.EventFormatReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
+import io.bourse.schema.OffBookFillDecoder;
+import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.SetEventFormatEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.testing.Seeds;
+import io.bourse.wire.CompactPacketWriter;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
+import io.bourse.wire.OffBookFill;
 import io.bourse.wire.OrderRecordLayout;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,27 +39,36 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The compact format must give a reader exactly the events of the expanded one. */
+/** The compact and packed formats must give a reader exactly the events of the expanded one. */
 class CompactEventsTest {
     private static final int SEEDS = 12;
     private static final int COMMANDS = 1_500;
     private static final int PACKET_OVERHEAD = 64;
 
-    private final ServiceBench bench = new ServiceBench(EngineLimits.defaults());
-
-    @Test
-    void shouldExpandRandomCommandsToTheSameEvents() {
+    @ParameterizedTest
+    @EnumSource(names = {"COMPACT", "PACKED"})
+    void shouldExpandRandomCommandsToTheSameEvents(final EventFormat format) {
         for (long seed = Seeds.seed(); seed < Seeds.seed() + SEEDS; seed++) {
             final List<byte[]> expected = frames(packets(seed, EventFormat.EXPANDED));
-            final List<byte[]> actual = frames(packets(seed, EventFormat.COMPACT));
+            final List<UnsafeBuffer> packets = packets(seed, format);
             assertTrue(expected.size() > COMMANDS / 2);
-            assertArrayEquals(expected.toArray(), actual.toArray(), "seed " + seed);
+            assertArrayEquals(expected.toArray(), frames(packets).stream().map(CompactEventsTest::asExpanded).toArray(),
+                "seed " + seed);
+            assertTrue(packets.stream().allMatch(packet -> packet.capacity() <= CompactPacketWriter.LENGTH_MAX));
         }
     }
 
     @Test
-    void shouldNoticeEveryChangedByte() {
-        final UnsafeBuffer packet = packets(Seeds.seed(), EventFormat.COMPACT).getLast();
+    void shouldNeedLessThanHalfTheBytesWhenPacked() {
+        final int compactLength = packets(Seeds.seed(), EventFormat.COMPACT).stream().mapToInt(UnsafeBuffer::capacity).sum();
+        final int packedLength = packets(Seeds.seed(), EventFormat.PACKED).stream().mapToInt(UnsafeBuffer::capacity).sum();
+        assertTrue(2 * packedLength < compactLength, packedLength + " of " + compactLength + " bytes");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COMPACT", "PACKED"})
+    void shouldNoticeEveryChangedByte(final EventFormat format) {
+        final UnsafeBuffer packet = packets(Seeds.seed(), format).getLast();
         for (int i = MessageHeaderDecoder.schemaIdEncodingOffset(); i < packet.capacity(); i++) {
             packet.byteArray()[i] ^= 1;
             assertThrows(IllegalArgumentException.class, () -> frames(List.of(packet)));
@@ -62,6 +78,7 @@ class CompactEventsTest {
 
     @Test
     void shouldWriteOneRecordForAnOrderAndOneForItsCancel() {
+        final ServiceBench bench = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_11);
         BenchMarket.define(bench, 1, 1, 1_000_000);
         bench.longestPacketLength = 0;
         bench.message.setMemory(0, bench.message.capacity(), (byte) 0);
@@ -81,13 +98,31 @@ class CompactEventsTest {
 
     @Test
     void shouldKeepTheFormatOfAnUpgradedExchangeUntilAnOperatorSwitches() {
-        assertEquals(EventFormat.COMPACT, ask(bench, "admin-1", EventFormat.NULL_VAL));
+        assertEquals(EventFormat.PACKED, ask(new ServiceBench(EngineLimits.defaults()), "admin-1", EventFormat.NULL_VAL));
         final ServiceBench upgraded = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_9);
         assertNull(ask(upgraded, "admin-1", EventFormat.COMPACT), "members of 0.9.0 would drop it");
         upgraded.engine.raiseRuleLevel(RuleLevel.V0_10);
         assertNull(ask(upgraded, "gw-1", EventFormat.COMPACT));
         assertEquals(EventFormat.EXPANDED, ask(upgraded, "admin-1", EventFormat.NULL_VAL));
         assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.COMPACT));
+        upgraded.engine.raiseRuleLevel(RuleLevel.V0_11);
+        assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.PACKED), "members of 0.11.0 cannot write it");
+        upgraded.engine.raiseRuleLevel(RuleLevel.V0_12);
+        assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.NULL_VAL));
+        assertEquals(EventFormat.PACKED, ask(upgraded, "admin-1", EventFormat.PACKED));
+    }
+
+    /** The expanded format has no description for an expiry. */
+    private static byte[] asExpanded(final byte[] event) {
+        final UnsafeBuffer frame = new UnsafeBuffer(event);
+        if (EventFrame.templateId(frame, 0) != OrderExpiredDecoder.TEMPLATE_ID) {
+            return event;
+        }
+        final boolean isFill =
+            OffBookFill.isIn(new OrderExpiredDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
+        final int blockLength = OrderExpiredDecoder.BLOCK_LENGTH + (isFill ? OffBookFillDecoder.BLOCK_LENGTH : 0);
+        new MessageHeaderEncoder().wrap(frame, 0).blockLength(blockLength);
+        return Arrays.copyOf(event, MessageHeaderDecoder.ENCODED_LENGTH + blockLength);
     }
 
     private static EventFormat ask(final ServiceBench service, final String sender, final EventFormat format) {

@@ -54,7 +54,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-13.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-14.bin");
+    /** Written by release 0.11.0. */
+    private static final Path FILE_OF_0_11 = Path.of("src/test/resources/snapshots/golden-13.bin");
     /** Written by release 0.10.0. */
     private static final Path FILE_OF_0_10 = Path.of("src/test/resources/snapshots/golden-12.bin");
     /** Written by release 0.9.0. */
@@ -136,6 +138,17 @@ class GoldenSnapshotTest {
 
         assertEquals(RuleLevel.V0_10, engine.ruleLevel());
         assertArrayEquals(Files.readAllBytes(FILE_OF_0_10), join(write(engine)));
+    }
+
+    @Test
+    void shouldWriteAndLoadTheBytesOfRelease011ByItsRules() throws IOException {
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_11), join(write(GoldenState.engine(RuleLevel.V0_11))));
+
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(FILE_OF_0_11), engine);
+
+        assertEquals(RuleLevel.V0_11, engine.ruleLevel());
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_11), join(write(engine)));
     }
 
     @Test

@@ -355,7 +355,7 @@ public final class OracleReplay {
             case ResetProtectionDecoder.TEMPLATE_ID -> {
                 final ResetProtectionDecoder it = new ResetProtectionDecoder().wrapAndApplyHeader(message, 0, messageHeader);
                 yield new Command(CommandKind.RESET_PROTECTION, timestampNs, accountId,
-                    new long[] {it.windowNs(), it.maxLots(), it.maxFills(), it.quoteSetId()});
+                    new long[] {it.windowNs(), it.maxLots(), it.maxFills(), it.quoteSetId(), 0});
             }
             case CancelOrderListDecoder.TEMPLATE_ID -> new Command(CommandKind.CANCEL_ORDER_LIST, timestampNs, accountId,
                 new long[] {new CancelOrderListDecoder().wrapAndApplyHeader(message, 0, messageHeader).orderListId()});

@@ -161,6 +161,8 @@ class SchemaBadInputTest {
         "QueryBalances account=1",
         "QueryOrder account=1 orderId=1",
         "QueryOpenOrders account=1 instrumentId=1",
+        "QueryQuotes account=1 instrumentId=1",
+        "QueryProtection account=1",
         "QueryAssetTotals assetId=1",
         "QueryStateHash");
 

@@ -516,6 +516,11 @@ public final class ClusterRequests {
         return connected.getAsBoolean();
     }
 
+    /** Whether the members are known to run the rules of release 0.12 or later. Once true, it stays so. */
+    public boolean hasRulesOf012() {
+        return queue.ruleLevel != ReplyAdapter.EARLIER_RULES;
+    }
+
     /** Used share of the ring buffer of unsent requests, 0 to 1. At 1 requests fail with BUSY. */
     public double ringUsage() {
         return queue.ringUsage();

@@ -1,8 +1,11 @@
 package io.bourse.client.cluster;
 
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.schema.MassQuoteEncoder;
 import io.bourse.schema.MassQuoteEncoder.QuotesEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.QueryProtectionEncoder;
+import io.bourse.schema.QueryQuotesEncoder;
 import io.bourse.schema.ResetProtectionEncoder;
 
 import java.util.List;
@@ -37,11 +40,44 @@ public final class QuoteRequests {
     /** Enables a quote set and sets how much it may trade within a window of up to an hour; 0: no limit. */
     public CompletableFuture<Outcome> resetProtection(
         final long accountId, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills) {
-        return requests.command(ResetProtectionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return resetProtection(accountId, quoteSetId, new Protections.Limits(windowNs, maxLots, maxFills, 0));
+    }
+
+    /**
+     * The same with all limits.
+     *
+     * @throws IllegalStateException for a net limit without {@link ClusterRequests#hasRulesOf012}
+     */
+    public CompletableFuture<Outcome> resetProtection(
+        final long accountId, final int quoteSetId, final Protections.Limits limits) {
+        if (limits.maxNetLots() != 0 && !requests.hasRulesOf012()) {
+            throw new IllegalStateException("A net limit needs a leader of release 0.12 or later.");
+        }
+        return requests.command(limits.blockLength(), (buffer, correlationId) -> {
             final ResetProtectionEncoder message =
                 new ResetProtectionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, accountId);
-            message.windowNs(windowNs).maxLots(maxLots).maxFills(maxFills).quoteSetId(quoteSetId);
+            limits.encode(message.quoteSetId(quoteSetId));
+        });
+    }
+
+    /** Queries the quote sets of an account. A leader of release 0.11 or earlier does not respond. */
+    public CompletableFuture<Protections> protections(final long accountId) {
+        return requests.query(Protections.class, QueryProtectionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final var message = new QueryProtectionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            requests.header(message.header(), correlationId, accountId);
+        });
+    }
+
+    /** Like {@link ClusterRequests#openOrders} for the sides of quotes. A leader of release 0.11 adds the other orders. */
+    public CompletableFuture<OrderPage> quotes(final long accountId, final int instrumentId, final long afterOrderId) {
+        if (!requests.hasRulesOf012()) {
+            return requests.openOrders(accountId, instrumentId, afterOrderId);
+        }
+        return requests.query(OrderPage.class, QueryQuotesEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final var message = new QueryQuotesEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            requests.header(message.header(), correlationId, accountId);
+            message.afterOrderId(afterOrderId).instrumentId(instrumentId);
         });
     }
 

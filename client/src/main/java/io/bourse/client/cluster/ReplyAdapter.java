@@ -28,6 +28,8 @@ import io.bourse.schema.PerpetualReplyDecoder;
 import io.bourse.schema.PositionCoursesDecoder;
 import io.bourse.schema.PositionsReplyDecoder;
 import io.bourse.schema.PriceCheckReplyDecoder;
+import io.bourse.schema.ProtectionReplyDecoder;
+import io.bourse.schema.RulesInForceDecoder;
 import io.bourse.schema.SequenceReplyDecoder;
 import io.bourse.schema.StateHashReplyDecoder;
 import io.bourse.wire.OrderFlag;
@@ -43,11 +45,13 @@ import java.util.Map;
 final class ReplyAdapter {
     /** Stands for the engine's time in the replies of release 0.9, which have none. */
     static final long NO_TIME = 0;
+    /** Stands for the rule level of releases before 0.12, which do not tell theirs. */
+    static final int EARLIER_RULES = 0;
 
     /** Receives the decoded replies. */
     interface Listener {
         /** The engine's time is {@link #NO_TIME} if the leader does not enforce deadlines. */
-        void onLogonReply(GatewayLogonReplyDecoder reply, long engineTimeNs);
+        void onLogonReply(GatewayLogonReplyDecoder reply, long engineTimeNs, int ruleLevel);
 
         void onSequenceReply(SequenceReplyDecoder reply);
 
@@ -57,7 +61,8 @@ final class ReplyAdapter {
     /** Whether a message is a reply; other messages contain events. */
     static boolean isReply(final int templateId) {
         return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= PriceCheckReplyDecoder.TEMPLATE_ID ||
-            templateId >= PositionsReplyDecoder.TEMPLATE_ID && templateId <= AtRiskReplyDecoder.TEMPLATE_ID;
+            templateId >= PositionsReplyDecoder.TEMPLATE_ID && templateId <= AtRiskReplyDecoder.TEMPLATE_ID ||
+            templateId == ProtectionReplyDecoder.TEMPLATE_ID;
     }
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -75,6 +80,8 @@ final class ReplyAdapter {
     private final PerpetualReplyDecoder perpetualReply = new PerpetualReplyDecoder();
     private final AtRiskReplyDecoder atRiskReply = new AtRiskReplyDecoder();
     private final EngineTimeDecoder engineTime = new EngineTimeDecoder();
+    private final RulesInForceDecoder rules = new RulesInForceDecoder();
+    private final ProtectionReplyDecoder protectionReply = new ProtectionReplyDecoder();
     private final Listener listener;
 
     ReplyAdapter(final Listener listener) {
@@ -85,7 +92,10 @@ final class ReplyAdapter {
         switch (templateId) {
             case GatewayLogonReplyDecoder.TEMPLATE_ID -> {
                 logonReply.wrapAndApplyHeader(buffer, offset, header);
-                listener.onLogonReply(logonReply, engineTimeNs(buffer, logonReply.limit(), offset + length));
+                final long timeNs = engineTimeNs(buffer, logonReply.limit(), offset + length);
+                final boolean hasRules = timeNs != NO_TIME && engineTime.limit() < offset + length;
+                listener.onLogonReply(logonReply, timeNs,
+                    hasRules ? rules.wrapAndApplyHeader(buffer, engineTime.limit(), header).ruleLevel() : EARLIER_RULES);
             }
             case SequenceReplyDecoder.TEMPLATE_ID ->
                 listener.onSequenceReply(sequenceReply.wrapAndApplyHeader(buffer, offset, header));
@@ -112,6 +122,8 @@ final class ReplyAdapter {
                 onPerpetual(perpetualReply.wrapAndApplyHeader(buffer, offset, header), offset + length);
             case AtRiskReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
                 atRiskReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), MarginsAtRisk.of(atRiskReply));
+            case ProtectionReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+                protectionReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), Protections.of(protectionReply));
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
     }

@@ -48,6 +48,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private final NanoClock clock;
     private final ClusterConnection connection;
     private final EventFollower follower;
+    private final RequestQueue queue;
     private final RequestTracker tracker;
     private final ReplyAdapter replies = new ReplyAdapter(this);
     private final SessionPublisher publisher;
@@ -87,6 +88,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         this.gatewayEpoch = gatewayEpoch;
         this.clock = clock;
         this.follower = follower;
+        this.queue = queue;
         this.connection = new ClusterConnection(transport, new SessionListener());
         this.tracker = new RequestTracker(queue, connection);
         final ResultAdapter results = new ResultAdapter(gatewayId, tracker);
@@ -330,7 +332,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     @Override
-    public void onLogonReply(final GatewayLogonReplyDecoder reply, final long engineTimeNs) {
+    public void onLogonReply(final GatewayLogonReplyDecoder reply, final long engineTimeNs, final int ruleLevel) {
         if (state != SessionState.LOGON || reply.correlationId() != logonCorrelationId) {
             return;
         }
@@ -349,6 +351,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             }
             loggedOnBefore = true;
             tracker.onLoggedOn(engineTimeNs, logonSentNs);
+            queue.ruleLevel = ruleLevel;
             hasLiveFeed = engineTimeNs != ReplyAdapter.NO_TIME;
             if (hasLiveFeed) {
                 requestLiveFeed();

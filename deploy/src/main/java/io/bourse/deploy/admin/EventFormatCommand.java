@@ -18,14 +18,16 @@ import java.util.concurrent.Callable;
 /** Shows or switches the format in which the members record events. */
 @Command(
     name = "event-format", mixinStandardHelpOptions = true,
-    description = "Shows or switches the format in which the members record events. The compact format needs about half the " +
-        "disk space and less processor time. Switch to it only when every gateway, consumer and program that reads events has " +
-        "the libraries of release 0.10.0 or later, because older ones stop at the first compact event.")
+    description = "Shows or switches the format in which the members record events. The packed format needs the least " +
+        "disk space and network. Switch to it only when every gateway, consumer and program that reads events has the " +
+        "libraries of release 0.12.0 or later, because older ones stop at the first packed event. The compact format needs " +
+        "those of 0.10.0.")
 public final class EventFormatCommand implements Callable<Integer> {
     @Mixin
     private TargetOption target;
 
-    @Parameters(arity = "0..1", paramLabel = "FORMAT", description = "The format of later events: compact or expanded.")
+    @Parameters(arity = "0..1", paramLabel = "FORMAT",
+        description = "The format of later events: packed, compact or expanded.")
     private String wanted;
 
     @Spec
@@ -40,13 +42,18 @@ public final class EventFormatCommand implements Callable<Integer> {
     public Integer call() {
         final EventFormat format = switch (wanted) {
             case null -> EventFormat.NULL_VAL;
+            case "packed" -> EventFormat.PACKED;
             case "compact" -> EventFormat.COMPACT;
             case "expanded" -> EventFormat.EXPANDED;
             default ->
-                throw new ParameterException(spec.commandLine(), "FORMAT must be compact or expanded, not " + wanted + ".");
+                throw new ParameterException(
+                    spec.commandLine(), "FORMAT must be packed, compact or expanded, not " + wanted + ".");
         };
         try (ClusterOperator members = RunFile.connect(target)) {
             final String name = members.eventFormat(format).name().toLowerCase(Locale.ROOT);
+            if (isInstruction() && !name.equals(wanted)) {
+                throw new StartupException("The rules in force have no " + wanted + " format. Upgrade all members first.");
+            }
             System.out.println("The members record events in the " + name + " format.");
             return 0;
         } catch (final IllegalStateException | IllegalArgumentException failure) {
