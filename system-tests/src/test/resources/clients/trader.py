@@ -30,7 +30,7 @@ MESSAGES = {
     'NewOrder': (10, 'request:q sendTimeNs:q clientOrderId:q price:q quantity:q quoteAmount:q stopPrice:q displayQuantity:q '
                      'expireTimeNs:q instrumentId:i trailingDeltaBasisPoints:i side:B orderType:B timeInForce:B '
                      'selfTradePrevention:B cancelOnDisconnect:B'),
-    'MassCancel': (14, 'request:q sendTimeNs:q instrumentId:i side:B onlySession:B'),
+    'CancelAllOrders': (43, 'request:q sendTimeNs:q deadlineNs:q instrumentId:i onlySession:B'),
     'OpenOrdersRequest': (20, 'queryId:q'),
     'BalancesRequest': (21, 'queryId:q'),
     'InstrumentsRequest': (22, 'queryId:q'),
@@ -258,7 +258,7 @@ def main(addresses, api_key, api_secret, symbol='SOL_USDC'):
 
     mine = {each['orderId'] for each in trader.query('OpenOrdersRequest', 'OpenOrder') if each['sessionId'] == SESSION_ID}
     assert len(mine) == len(ids) and mine <= trader.open_orders, (len(mine), len(trader.open_orders))
-    cancelled = trader.request('MassCancel', instrumentId=0, side=255, onlySession=1)
+    cancelled = trader.request('CancelAllOrders', deadlineNs=0, instrumentId=0, onlySession=1)
     trader.read_until(lambda: not trader.unanswered)
     assert trader.done[cancelled]['count'] == len(ids) and not mine & trader.open_orders, trader.done[cancelled]
     print(f'ok {len(mine)} orders open, as reported, and cancelled; {trader.next_report - 1} reports without a gap')

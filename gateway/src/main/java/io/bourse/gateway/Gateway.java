@@ -47,6 +47,7 @@ import io.bourse.media.Core;
 import io.bourse.media.DedicatedCores;
 import io.bourse.media.EmbeddedDriver.Waiting;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.query.ClientIdLocks;
 import io.bourse.persistence.query.EarlierAccounts;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
@@ -251,14 +252,16 @@ public final class Gateway implements AutoCloseable {
 
         final Authenticator authenticator = new Authenticator(users, cluster.requests(), workers, options.identity(), clockMs);
         final Origins origins = new Origins(options.corsOrigins(), isDemo);
-        final Wiring wiring = new Wiring(options, backends, cluster.requests(), catalogue, registry, users, workers,
-            authenticator, options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null);
+        final ClientIdLocks clientIdLocks =
+            options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null;
         List.of(new UserChanges(authenticator), catalogue).forEach(cluster::addEventListener);
         cluster.addMarketLoader(catalogue);
         final EventLoops loops = openLoops(backends.loops().get());
         // It closes before the loops and the agent, which pass on the cancels of its connections.
         opened.push(() -> CloseHelper.close(clusterLoop));
         clients = open(new ClientSessions(cluster, backends.cluster(), loops, options.reportMemory()));
+        final Wiring wiring = new Wiring(
+            options, backends, cluster.requests(), catalogue, registry, users, workers, authenticator, clientIdLocks, clients);
         final AccountFeeds feeds = new AccountFeeds(cluster.requests());
         final AccountEvents accountEvents = wiring.accountEvents(feeds);
         final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests(), clients.recordings(), feeds);
@@ -308,7 +311,7 @@ public final class Gateway implements AutoCloseable {
         final GatewayOptions options, final ClusterAgent cluster, final Wiring wiring, final KindOfExchange kind,
         final EventLoops loops) {
         final Origins origins = new Origins(Set.of(), false);
-        final Router router = wiring.operatorRouter(kind, new ClusterSurvey(cluster, options), clients, origins);
+        final Router router = wiring.operatorRouter(kind, new ClusterSurvey(cluster, options), origins);
         final HttpServer server = open(HttpServer.startForOperators(loops, options.operatorAddress(), router, origins,
             options.connectionsPerAddress(), options.proxies(),
             tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));
@@ -342,7 +345,7 @@ public final class Gateway implements AutoCloseable {
                 options.connectionsPerAddress(), tls)).port());
         }
         if (options.fixPort() >= 0) {
-            fixPort = drain.addSessionPort(open(wiring.fixServer(clients).listen(loops,
+            fixPort = drain.addSessionPort(open(wiring.fixServer().listen(loops,
                 new InetSocketAddress(address.getAddress(), options.fixPort()), options.connectionsPerAddress(), tls)).port());
         }
     }

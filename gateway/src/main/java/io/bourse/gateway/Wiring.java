@@ -116,6 +116,7 @@ import java.util.stream.Stream;
 public final class Wiring {
     private final GatewayOptions options;
     private final ClusterRequests cluster;
+    private final ClientSessions clients;
     private final Catalogue catalogue;
     private final Registry registry;
     private final Users users;
@@ -145,7 +146,8 @@ public final class Wiring {
     Wiring(
         final GatewayOptions options, final Backends backends, final ClusterRequests cluster, final Catalogue catalogue,
         final Registry registry, final Users users, final Workers workers, final Authenticator authenticator,
-        final ClientIdLocks clientIdLocks) {
+        final ClientIdLocks clientIdLocks, final ClientSessions clients) {
+        this.clients = clients;
         this.options = options;
         this.cluster = cluster;
         this.catalogue = catalogue;
@@ -179,8 +181,7 @@ public final class Wiring {
     /** For the reference and for tests, which need the route tables but no cluster and no store. Any argument may be null. */
     public static Wiring withoutBackends(final Catalogue catalogue, final Workers workers, final Authenticator authenticator) {
         return new Wiring(new GatewayOptions(), new Backends(null, null, null, null, null, null, null, null, null), null,
-            catalogue,
-            null, null, workers, authenticator, null);
+            catalogue, null, null, workers, authenticator, null, null);
     }
 
     /** The routes of {@code /api/v1} on the public port. */
@@ -188,8 +189,7 @@ public final class Wiring {
         return Api.routes(audit, resources(false));
     }
 
-    Router operatorRouter(
-        final KindOfExchange kind, final ClusterSurvey survey, final ClientSessions clients, final Origins origins) {
+    Router operatorRouter(final KindOfExchange kind, final ClusterSurvey survey, final Origins origins) {
         final List<Route> routes = Api.operatorRoutes(audit, resources(true),
             new OverviewResource(cluster, catalogue, registry, users, history, overview, readYourWrites, status, funds,
                 survey::read, clients::describe),
@@ -241,7 +241,7 @@ public final class Wiring {
         status.onDrain();
     }
 
-    FixServer fixServer(final ClientSessions clients) {
+    FixServer fixServer() {
         return new FixServer(cluster, catalogue, storedOrders, history, workers, authenticator, readYourWrites, clients,
             futuresTransfers,
             options.binaryRequestsPerSecond());
@@ -284,7 +284,7 @@ public final class Wiring {
             new OrderBatchResource(cluster, catalogue, orderEntry).routes(),
             new QuoteResource(cluster, catalogue).routes(),
             new AccountResource(cluster, users, history, readYourWrites).routes(),
-            new OrdersResource(cluster, catalogue, history, readYourWrites).routes(),
+            new OrdersResource(cluster, catalogue, history, readYourWrites, clients).routes(),
             new StatementResource(catalogue, history, overview, readYourWrites).routes(),
             new AssetResource(cluster, catalogue, registry).routes(),
             new AdminResource(cluster, catalogue, registry).routes(),

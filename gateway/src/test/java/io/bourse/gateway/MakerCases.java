@@ -6,14 +6,18 @@ import io.bourse.gateway.testing.BinaryClient;
 import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
+import io.bourse.trading.BookDepth;
+import io.bourse.trading.CancelAllOrdersEncoder;
 import io.bourse.trading.LogonEncoder;
 import io.bourse.trading.MassQuoteEncoder;
 import io.bourse.trading.NewOrderEncoder;
 import io.bourse.trading.OpenOrdersRequestEncoder;
 import io.bourse.trading.OrderType;
+import io.bourse.trading.ProtectionRequestEncoder;
 import io.bourse.trading.ResetProtectionEncoder;
 import io.bourse.trading.SessionCode;
 import io.bourse.trading.Side;
+import io.bourse.trading.SubscribeEncoder;
 import io.bourse.trading.TimeInForce;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,6 +43,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 abstract class MakerCases {
     private static final String PROTECTION = "117=limits 20001=1000 296=1 302=1 304=1 295=1 299=1";
     private static final int REQUESTS_PER_SECOND = 15;
+    private static final String TRANSACT_TIME = "20260101-00:00:00";
     private static final int ORDERS_AT_ONCE = 500;
     private static final Consumer<LogonEncoder> SELDOM = logon -> logon.heartbeatMs(30_000);
 
@@ -185,6 +190,121 @@ abstract class MakerCases {
         } finally {
             ok(user.delete("/api/v1/orders"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, 17", "-1, 1, 17", "9000, -1, 18"})
+    void shouldRejectOnlyTheImpossibleSideOfABinaryQuote(final long price, final long lots, final int code) throws Exception {
+        try (BinaryClient maker = new BinaryClient(gateway.binaryPort()).logOn(user, 1, 0)) {
+            maker.await("LogonAck");
+            maker.send(new ResetProtectionEncoder(), reset -> reset.request(1).quoteSetId(1).windowNs(1_000_000_000));
+            maker.send(new MassQuoteEncoder(), binaryQuotes(2, 1, 1));
+            maker.send(new MassQuoteEncoder(), quote -> quote.request(3).quoteSetId(1).quotesCount(1).next()
+                .instrumentId(instrumentId).bidPrice(price).bidQuantity(lots).askPrice(9_200).askQuantity(1));
+
+            assertFields("side=BUY code=" + code, maker.await("QuoteRejected"));
+            assertFields("request=3 code=0 count=1", maker.await("RequestDone"));
+            assertEquals(List.of("92"), openPrices());
+            maker.send(new CancelAllOrdersEncoder(), cancel -> cancel.request(4));
+            assertFields("request=4 code=0 count=1", maker.await("RequestDone"));
+        }
+    }
+
+    /** The last fill leaves no quote to cancel, so no other report tells of the protection. */
+    @Test
+    void shouldTellEveryProtocolThatTheProtectionIsTriggered() throws Exception {
+        final RestClient taker = exchange.trader("MKA", "MKQ");
+        try (BinaryClient binary = new BinaryClient(gateway.binaryPort()).logOn(user, 2, 0);
+            RawFixClient fix = new RawFixClient(gateway.fixPort(), user, 1)) {
+            binary.await("LogonAck");
+            fix.logOn("");
+            fix.send("i", "117=limits 20001=60000 20003=2 296=1 302=7 304=1 295=1 299=1");
+            fix.send("i", "117=q 296=1 302=7 304=1 295=1 299=1 55=MKA_MKQ 132=99 133=101 134=1 135=1");
+            fix.await("35=b 117=q 297=0");
+            take(taker, "SELL", "99", "1");
+            take(taker, "BUY", "101", "1");
+
+            assertFields("side=BUY quoteSetId=7 triggersProtection=0", binary.await("Fill"));
+            assertFields("side=SELL quoteSetId=7 triggersProtection=1", binary.await("Fill"));
+            assertFields("quoteSetId=7", binary.await("ProtectionTriggered"));
+            assertTrue(fix.await("35=b 297=6").toString().contains("\u0001302=7\u0001"));
+            binary.send(new ProtectionRequestEncoder(), request -> request.queryId(1));
+            assertFields("quoteSetId=7 isTriggered=1 maxFills=2 fills=2 netQuantity=0", binary.await("ProtectionStatus"));
+            fix.send("a", "649=status 55=[N/A]");
+            assertTrue(fix.await("35=b 131=status 297=8").toString().contains("\u000120009=Y\u0001"));
+        }
+    }
+
+    @Test
+    void shouldTriggerTheProtectionByTheNetChangeOfPosition() throws Exception {
+        final RestClient taker = exchange.trader("MKA", "MKQ");
+        ok(user.send("POST", "/api/v1/quotes/protection", "{\"window_ms\":60000,\"max_net_lots\":600}"));
+        restQuotes("99", "1", "99", "101");
+        take(taker, "SELL", "99", "0.5");
+        take(taker, "BUY", "101", "0.4");
+        assertEquals("false 900 100", protection());
+
+        take(taker, "SELL", "99", "0.5");
+        assertEquals("true 1400 600", protection());
+        assertEquals(List.of(), openPrices());
+    }
+
+    @Test
+    void shouldReportAnOldOrderWholeAfterAFixReconnect() throws Exception {
+        final RestClient taker = exchange.trader("MKA");
+        try (RawFixClient maker = new RawFixClient(gateway.fixPort(), user, 1)) {
+            maker.logOn("141=Y");
+            maker.send("D", "11=first 55=MKA_MKQ 54=1 40=2 44=99 38=2 60=" + TRANSACT_TIME);
+            maker.await("35=8 150=0");
+            take(taker, "SELL", "99", "1");
+            maker.await("35=8 150=F");
+            maker.send("G", "11=second 41=first 55=MKA_MKQ 54=1 40=2 44=98 38=3 60=" + TRANSACT_TIME);
+            maker.await("35=8 150=5");
+        }
+        take(taker, "SELL", "98", "2");
+
+        try (RawFixClient maker = new RawFixClient(gateway.fixPort(), user, 1)) {
+            maker.logOn("141=Y");
+            maker.await("35=8 150=F 11=first 39=1 38=2 14=1 6=99");
+            maker.await("35=8 150=5 11=second 41=first 38=3 14=1");
+            maker.await("35=8 150=F 11=second 39=2 40=2 59=1 44=98 38=3 14=3 6=98.33333333");
+        }
+    }
+
+    @Test
+    void shouldBeginABookWithAnOrderThatWasJustAcknowledged() throws Exception {
+        try (BinaryClient maker = new BinaryClient(gateway.binaryPort()).logOn(user, 1, 0);
+            RawFixClient fix = new RawFixClient(gateway.fixPort(), user, 1)) {
+            maker.await("LogonAck");
+            for (int price = 60; price < 65; price++) {
+                take(user, "BUY", "" + price, "1");
+                maker.send(new SubscribeEncoder(), request -> request.instrumentId(instrumentId).depth(BookDepth.LEVELS));
+                maker.await("BookBegin");
+                final BinaryClient.Message first = maker.await("BestPrices");
+                assertFields("bidPrice=" + 100 * price, first);
+                assertFields("updateId=" + first.number("updateId"), maker.await("BookCurrent"));
+            }
+            fix.logOn("");
+            fix.send("V", "262=book 263=1 264=1 265=1 267=1 269=0 146=1 55=MKA_MKQ");
+            assertTrue(hasTime(fix.await("35=W")));
+            take(user, "BUY", "65", "1");
+            assertTrue(hasTime(fix.await("35=X")));
+        } finally {
+            ok(user.delete("/api/v1/orders"));
+        }
+    }
+
+    private static boolean hasTime(final Message marketData) {
+        return marketData.toString().matches("(?s).*\u0001272=\\d{8}\u0001273=\\d\\d:\\d\\d:\\d\\d\\.\\d{3}\u0001.*");
+    }
+
+    private static void take(final RestClient taker, final String side, final String price, final String quantity) {
+        ok(taker.post("/api/v1/order", Map.of("market", "MKA_MKQ", "side", side, "price", price, "quantity", quantity)));
+    }
+
+    private String protection() {
+        final JsonNode set = ok(user.get("/api/v1/quotes/protection")).json().get(0);
+        return set.path("is_triggered") + " " + set.path("window_lots") + " " + set.path("window_net_lots");
     }
 
     private long listedCount(final int sessionId) throws Exception {

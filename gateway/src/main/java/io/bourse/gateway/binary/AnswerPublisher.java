@@ -4,12 +4,15 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.InstrumentRule;
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.Protections;
 import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.session.Frame;
 import io.bourse.gateway.session.OrderNumber;
 import io.bourse.gateway.session.Subscriptions;
 import io.bourse.trading.BalanceEncoder;
 import io.bourse.trading.BookBeginEncoder;
+import io.bourse.trading.BookCurrentEncoder;
+import io.bourse.trading.FillDecoder;
 import io.bourse.trading.HeartbeatEncoder;
 import io.bourse.trading.InstrumentEncoder;
 import io.bourse.trading.InstrumentRulesEncoder;
@@ -18,9 +21,12 @@ import io.bourse.trading.InstrumentStatusEncoder;
 import io.bourse.trading.LogonAckEncoder;
 import io.bourse.trading.LogonRejectEncoder;
 import io.bourse.trading.LogoutEncoder;
+import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.MoveRequestEncoder;
 import io.bourse.trading.OpenOrderEncoder;
 import io.bourse.trading.OrderType;
+import io.bourse.trading.ProtectionStatusEncoder;
+import io.bourse.trading.ProtectionTriggeredEncoder;
 import io.bourse.trading.QueryDoneEncoder;
 import io.bourse.trading.RequestRefusedEncoder;
 import io.bourse.trading.SessionCode;
@@ -55,10 +61,15 @@ final class AnswerPublisher implements Subscriptions.Output {
     private final InstrumentRulesEncoder instrumentRules = new InstrumentRulesEncoder();
     private final QueryDoneEncoder queryDone = new QueryDoneEncoder();
     private final BookBeginEncoder bookBegin = new BookBeginEncoder();
+    private final ProtectionTriggeredEncoder protectionTriggered = new ProtectionTriggeredEncoder();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final FillDecoder fill = new FillDecoder();
     private final ChannelHandlerContext context;
     private ByteBuf batch;
     private long flushedNs;
     private boolean isClosed;
+    /** A client of an earlier version may fail on a message that it does not know and has not asked for. */
+    private boolean takesNotices;
 
     AnswerPublisher(final ChannelHandlerContext context) {
         this.context = context;
@@ -133,6 +144,45 @@ final class AnswerPublisher implements Subscriptions.Output {
     @Override
     public Frame frame() {
         return frame;
+    }
+
+    void onLogon(final int clientVersion) {
+        takesNotices = clientVersion >= FillDecoder.triggersProtectionSinceVersion();
+    }
+
+    /** Adds the report in {@link #frame}, and the message that follows from it. */
+    void report(final int length) {
+        write(length);
+        if (!takesNotices || header.wrap(frame.buffer(), Frame.BODY).templateId() != FillDecoder.TEMPLATE_ID) {
+            return;
+        }
+        if (fill.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).triggersProtection() == 1) {
+            protectionTriggered(fill.report(), fill.timeNs(), fill.quoteSetId());
+        }
+    }
+
+    private void protectionTriggered(final long fillReport, final long timeNs, final int quoteSetId) {
+        protectionTriggered.wrapAndApplyHeader(frame.begin(ProtectionTriggeredEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
+            .fillReport(fillReport).timeNs(timeNs).quoteSetId(quoteSetId);
+        write(frame.length());
+    }
+
+    void protection(final long queryId, final Protections.Status set) {
+        new ProtectionStatusEncoder()
+            .wrapAndApplyHeader(frame.begin(ProtectionStatusEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
+            .queryId(queryId).quoteSetId(set.quoteSetId()).isTriggered((short) (set.isTriggered() ? 1 : 0))
+            .windowNs(set.limits().windowNs()).maxQuantity(set.limits().maxLots()).maxFills(set.limits().maxFills())
+            .maxNetQuantity(set.limits().maxNetLots()).quantity(set.lots()).fills(set.fills()).netQuantity(set.netLots());
+        write(frame.length());
+    }
+
+    @Override
+    public void onCurrent(final int instrumentId, final long updateId) {
+        if (takesNotices) {
+            new BookCurrentEncoder().wrapAndApplyHeader(frame.begin(BookCurrentEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
+                .updateId(updateId).instrumentId(instrumentId);
+            write(frame.length());
+        }
     }
 
     void logonAck(

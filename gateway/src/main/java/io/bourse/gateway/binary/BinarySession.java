@@ -191,7 +191,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         if (state == State.ACTIVE) {
             reports.close();
-            queries.endRetransmission();
+            queries.close();
             subscriptions.close();
         }
         state = State.CLOSED;
@@ -239,6 +239,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             return;
         }
         state = State.AUTHENTICATING;
+        answers.onLogon(logon.actingVersion());
         sessionId = logon.sessionId();
         wantedReport = logon.nextReport();
         heartbeatMs = logon.heartbeatMs();
@@ -446,7 +447,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
                 break;
             }
             gate.stamp(answers.frame().buffer());
-            answers.write(length);
+            answers.report(length);
         }
         if (reports.failure() == SessionCode.REPORTS_GONE) {
             reject(SessionCode.REPORTS_GONE.value(), reports.oldestNumber());

@@ -3,6 +3,7 @@ package io.bourse.gateway.binary;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.MarginChange;
+import io.bourse.client.cluster.Protections;
 import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.session.OrderNumber;
@@ -28,6 +29,7 @@ import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.trading.AmendOrderDecoder;
+import io.bourse.trading.CancelAllOrdersDecoder;
 import io.bourse.trading.CancelOrderDecoder;
 import io.bourse.trading.CancelOrderListDecoder;
 import io.bourse.trading.ChangeMarginDecoder;
@@ -199,6 +201,13 @@ final class CommandPublisher {
         return send(request.deadlineNs());
     }
 
+    boolean cancelAllOrders(final BinarySession session, final CancelAllOrdersDecoder request) {
+        header(cancelAll.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
+        cancelAll.instrumentId(request.instrumentId()).sessionId(request.onlySession() == 1 ? session.sessionId() : 0)
+            .side(Side.NULL_VAL);
+        return send(request.deadlineNs());
+    }
+
     boolean massQuote(final BinarySession session, final MassQuoteDecoder request) {
         header(massQuote.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         massQuote.sessionId(session.sessionId()).quoteSetId(request.quoteSetId());
@@ -217,12 +226,14 @@ final class CommandPublisher {
     }
 
     boolean resetProtection(final BinarySession session, final ResetProtectionDecoder request) {
+        final boolean hasNetLimit = request.actingVersion() >= ResetProtectionDecoder.maxNetQuantitySinceVersion();
+        final long maxNetLots = hasNetLimit ? request.maxNetQuantity() : 0;
+        if (maxNetLots != 0 && !requests.hasRulesOf012()) {
+            return reject(session, request.request());
+        }
         header(resetProtection.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
-        resetProtection
-            .windowNs(request.windowNs())
-            .maxLots(request.maxQuantity())
-            .maxFills(request.maxFills())
-            .quoteSetId(request.quoteSetId());
+        new Protections.Limits(request.windowNs(), request.maxQuantity(), request.maxFills(), maxNetLots)
+            .encode(resetProtection.quoteSetId(request.quoteSetId()));
         return send(request.deadlineNs());
     }
 
@@ -283,7 +294,7 @@ final class CommandPublisher {
         return send(deadlineNs);
     }
 
-    /** Has a request rejected as malformed. Without a perpetual, the leader may be one that would drop it or ignore its flags. */
+    /** Has a request rejected as malformed, because the leader may be one that would drop it or ignore one of its fields. */
     private boolean reject(final BinarySession session, final long request) {
         labelsOffset = 0;
         return catalogue.isRead() && requests.skip(session.accountId(), session.sessionId(), request);

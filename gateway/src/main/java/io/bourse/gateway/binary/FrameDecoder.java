@@ -6,6 +6,7 @@ import io.bourse.gateway.session.Frame;
 import io.bourse.trading.AmendOrderBatchDecoder;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
+import io.bourse.trading.CancelAllOrdersDecoder;
 import io.bourse.trading.CancelOrderBatchDecoder;
 import io.bourse.trading.CancelOrderDecoder;
 import io.bourse.trading.CancelOrderListDecoder;
@@ -23,6 +24,7 @@ import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.OpenOrdersRequestDecoder;
 import io.bourse.trading.PerpetualsRequestDecoder;
 import io.bourse.trading.PositionsRequestDecoder;
+import io.bourse.trading.ProtectionRequestDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import io.bourse.trading.RetransmitRequestDecoder;
@@ -123,7 +125,7 @@ final class FrameDecoder {
                 : NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
             case NewOrderBatchDecoder.TEMPLATE_ID -> header.version() < 3
                 ? NewOrderBatchDecoder.OrdersDecoder.strategyIdEncodingOffset()
-                : NewOrderBatchDecoder.OrdersDecoder.flagsEncodingOffset() + flagsLength(NewOrderDecoder.TEMPLATE_ID,
+                : NewOrderBatchDecoder.OrdersDecoder.flagsEncodingOffset() + lengthAfterDeadline(NewOrderDecoder.TEMPLATE_ID,
                     header.version());
             case CancelOrderBatchDecoder.TEMPLATE_ID -> CancelOrderBatchDecoder.CancelsDecoder.sbeBlockLength();
             case AmendOrderBatchDecoder.TEMPLATE_ID -> AmendOrderBatchDecoder.AmendsDecoder.sbeBlockLength();
@@ -149,13 +151,18 @@ final class FrameDecoder {
             case ChangeMarginDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : ChangeMarginDecoder.BLOCK_LENGTH;
             case PositionsRequestDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : PositionsRequestDecoder.BLOCK_LENGTH;
             case PerpetualsRequestDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : PerpetualsRequestDecoder.BLOCK_LENGTH;
+            case CancelAllOrdersDecoder.TEMPLATE_ID -> CancelAllOrdersDecoder.BLOCK_LENGTH;
+            case ProtectionRequestDecoder.TEMPLATE_ID -> ProtectionRequestDecoder.BLOCK_LENGTH;
             default -> version < NewOrderDecoder.deadlineNsSinceVersion() ?
                 lengthBeforeDeadline(templateId, version) : lengthBeforeDeadline(templateId, version) + Long.BYTES +
-                flagsLength(templateId, version);
+                lengthAfterDeadline(templateId, version);
         };
     }
 
-    private static int flagsLength(final int templateId, final int version) {
+    private static int lengthAfterDeadline(final int templateId, final int version) {
+        if (templateId == ResetProtectionDecoder.TEMPLATE_ID) {
+            return version < ResetProtectionDecoder.maxNetQuantitySinceVersion() ? 0 : Long.BYTES;
+        }
         final boolean isOrder = templateId == NewOrderDecoder.TEMPLATE_ID || templateId == ReplaceOrderDecoder.TEMPLATE_ID;
         return isOrder && version >= NewOrderDecoder.flagsSinceVersion() ? NewOrderDecoder.flagsEncodingLength() : 0;
     }

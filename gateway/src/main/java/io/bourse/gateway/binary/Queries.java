@@ -1,9 +1,13 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.gateway.core.Futures;
+import io.bourse.gateway.core.OpenOrders;
+import io.bourse.gateway.reports.OrderSnapshot;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.PositionUpdates;
 import io.bourse.gateway.session.ReportReader;
@@ -13,6 +17,9 @@ import io.bourse.trading.BookDepth;
 import io.bourse.trading.RetransmitRequestDecoder;
 import io.bourse.trading.SessionCode;
 import io.bourse.trading.SubscribeDecoder;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Answers the queries of one connection, one at a time. Runs on its event loop. */
 final class Queries {
@@ -34,8 +41,9 @@ final class Queries {
     private boolean wantsPerpetuals;
     private boolean wantsPositions;
     private Retransmission retransmission;
-    /** Reads the next page of open orders; null unless that waits until the client has read the earlier ones. */
-    private Runnable nextPage;
+    /** Null unless open orders are being sent. */
+    private OpenOrderList openOrders;
+    private volatile boolean isClosed;
 
     Queries(
         final ClientConnection connection, final BinaryServer server, final RequestGate gate, final AnswerPublisher answers,
@@ -95,26 +103,46 @@ final class Queries {
     }
 
     void openOrders(final long queryId) {
-        if (beginQuery(queryId)) {
-            openOrders(queryId, 0, 0, 0);
+        if (!beginQuery(queryId)) {
+            return;
+        }
+        final List<OrderPage> pages = new ArrayList<>();
+        OpenOrders.read(server.requests(), connection.accountId(), 0, 0, page -> {
+            pages.add(page);
+            return !isClosed;
+        }).whenCompleteAsync((last, failure) -> {
+            if (failure != null) {
+                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
+                return;
+            }
+            final OrderSnapshot snapshot = new OrderSnapshot(pages);
+            openOrders = new OpenOrderList(
+                queryId, snapshot, server.clients().reports(connection.accountId(), snapshot.firstReport(), connection::wake));
+            send();
+        }, answers);
+    }
+
+    private void sendOpenOrders() {
+        final OpenOrderList list = openOrders;
+        list.send(answers);
+        if (list.isSent()) {
+            endQuery(list.queryId, list.snapshot.newestReport(), list.sentCount(), ResultCode.OK.value());
+        } else if (list.reader.failure() != null) {
+            endQuery(list.queryId, 0, 0, SessionCode.BUSY.value());
         }
     }
 
-    private void openOrders(final long queryId, final long afterOrderId, final int count, final long firstReport) {
-        server.requests().openOrders(connection.accountId(), 0, afterOrderId).whenCompleteAsync((page, failure) -> {
+    void protections(final long queryId) {
+        if (!beginQuery(queryId)) {
+            return;
+        }
+        new QuoteRequests(server.requests()).protections(connection.accountId()).whenCompleteAsync((protections, failure) -> {
             if (failure != null) {
-                endQuery(queryId, 0, count, SessionCode.NO_LEADER.value());
+                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
                 return;
             }
-            page.orders().forEach(order -> answers.openOrder(queryId, order));
-            final int total = count + page.orders().size();
-            final long report = count == 0 ? page.reportNumber() : firstReport;
-            if (page.more()) {
-                nextPage = () -> openOrders(queryId, page.orders().getLast().orderId(), total, report);
-                send();
-            } else {
-                endQuery(queryId, report, total, page.code().value());
-            }
+            protections.quoteSets().forEach(set -> answers.protection(queryId, set));
+            endQuery(queryId, protections.reportNumber(), protections.quoteSets().size(), ResultCode.OK.value());
         }, answers);
     }
 
@@ -195,10 +223,8 @@ final class Queries {
 
     /** Continues a list of open orders or a retransmission as long as the connection has room. */
     void send() {
-        if (nextPage != null && answers.hasRoom()) {
-            final Runnable read = nextPage;
-            nextPage = null;
-            read.run();
+        if (openOrders != null) {
+            sendOpenOrders();
         }
         while (retransmission != null && answers.hasRoom()) {
             final int length = retransmission.reader.read(answers.frame().bytes());
@@ -210,12 +236,20 @@ final class Queries {
             }
             if (failure != null || retransmission.sentCount() == retransmission.count) {
                 endQuery(retransmission.queryId, 0, retransmission.sentCount(), failure == null ? 0 : failure.value());
-                endRetransmission();
             }
         }
     }
 
-    void endRetransmission() {
+    void close() {
+        isClosed = true;
+        closeReaders();
+    }
+
+    private void closeReaders() {
+        if (openOrders != null) {
+            openOrders.reader.close();
+            openOrders = null;
+        }
         if (retransmission != null) {
             retransmission.reader.close();
             retransmission = null;
@@ -233,6 +267,7 @@ final class Queries {
 
     private void endQuery(final long queryId, final long newestReport, final int count, final int code) {
         isQuerying = false;
+        closeReaders();
         answers.queryDone(queryId, newestReport, count, code);
         positionUpdates.release();
     }

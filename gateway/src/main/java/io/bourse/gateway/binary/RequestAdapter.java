@@ -5,6 +5,7 @@ import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
+import io.bourse.trading.CancelAllOrdersDecoder;
 import io.bourse.trading.CancelOrderDecoder;
 import io.bourse.trading.CancelOrderListDecoder;
 import io.bourse.trading.ChangeMarginDecoder;
@@ -21,12 +22,14 @@ import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.OpenOrdersRequestDecoder;
 import io.bourse.trading.PerpetualsRequestDecoder;
 import io.bourse.trading.PositionsRequestDecoder;
+import io.bourse.trading.ProtectionRequestDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import io.bourse.trading.RetransmitRequestDecoder;
 import io.bourse.trading.SessionCode;
 import io.bourse.trading.SubscribeDecoder;
 import io.bourse.trading.UnsubscribeDecoder;
+import io.bourse.wire.Withdrawals;
 import org.agrona.DirectBuffer;
 
 import java.util.concurrent.TimeUnit;
@@ -44,6 +47,8 @@ final class RequestAdapter {
     private final NewOrderListDecoder newList = new NewOrderListDecoder();
     private final CancelOrderListDecoder cancelList = new CancelOrderListDecoder();
     private final MassCancelDecoder massCancel = new MassCancelDecoder();
+    private final CancelAllOrdersDecoder cancelAll = new CancelAllOrdersDecoder();
+    private final Withdrawals withdrawals = new Withdrawals();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
     private final ResetProtectionDecoder resetProtection = new ResetProtectionDecoder();
     private final OpenOrdersRequestDecoder openOrders = new OpenOrdersRequestDecoder();
@@ -74,63 +79,67 @@ final class RequestAdapter {
 
     private void onRequest(final BinarySession session, final DirectBuffer message, final int blockLength, final int version) {
         final RequestGate gate = session.gate();
+        final boolean isWithdrawal = withdrawals.includesBinary(message, 0);
         switch (header.templateId()) {
-            case HeartbeatDecoder.TEMPLATE_ID -> {
-                // Every frame counts as a sign of life, so there is nothing else to do.
-            }
             case NewOrderDecoder.TEMPLATE_ID -> {
                 newOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(newOrder.request(), newOrder.sendTimeNs(), false)) {
+                if (gate.mayRequest(newOrder.request(), newOrder.sendTimeNs(), isWithdrawal)) {
                     gate.onRequested(newOrder.request(), commands.newOrder(session, newOrder));
                 }
             }
             case CancelOrderDecoder.TEMPLATE_ID -> {
                 cancelOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(cancelOrder.request(), cancelOrder.sendTimeNs(), true)) {
+                if (gate.mayRequest(cancelOrder.request(), cancelOrder.sendTimeNs(), isWithdrawal)) {
                     gate.onRequested(cancelOrder.request(), commands.cancelOrder(session, cancelOrder));
                 }
             }
             case AmendOrderDecoder.TEMPLATE_ID -> {
                 amendOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(amendOrder.request(), amendOrder.sendTimeNs(), false)) {
+                if (gate.mayRequest(amendOrder.request(), amendOrder.sendTimeNs(), isWithdrawal)) {
                     gate.onRequested(amendOrder.request(), commands.amendOrder(session, amendOrder));
                 }
             }
             case ReplaceOrderDecoder.TEMPLATE_ID -> {
                 replaceOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(replaceOrder.request(), replaceOrder.sendTimeNs(), false)) {
+                if (gate.mayRequest(replaceOrder.request(), replaceOrder.sendTimeNs(), isWithdrawal)) {
                     gate.onRequested(replaceOrder.request(), commands.replaceOrder(session, replaceOrder));
                 }
             }
             case NewOrderListDecoder.TEMPLATE_ID -> {
                 newList.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(newList.request(), newList.sendTimeNs(), false, newList.orders().count())) {
+                if (gate.mayRequest(newList.request(), newList.sendTimeNs(), isWithdrawal, newList.orders().count())) {
                     gate.onRequested(newList.request(), commands.newOrderList(session, newList.sbeRewind()));
                 }
             }
             case CancelOrderListDecoder.TEMPLATE_ID -> {
                 cancelList.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(cancelList.request(), cancelList.sendTimeNs(), true)) {
+                if (gate.mayRequest(cancelList.request(), cancelList.sendTimeNs(), isWithdrawal)) {
                     gate.onRequested(cancelList.request(), commands.cancelOrderList(session, cancelList));
                 }
             }
             case MassCancelDecoder.TEMPLATE_ID -> {
                 massCancel.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(massCancel.request(), massCancel.sendTimeNs(), true)) {
+                if (gate.mayRequest(massCancel.request(), massCancel.sendTimeNs(), isWithdrawal)) {
                     gate.onRequested(massCancel.request(), commands.massCancel(session, massCancel));
                 }
             }
             case MassQuoteDecoder.TEMPLATE_ID -> {
                 massQuote.wrap(message, BLOCK, blockLength, version);
                 final int count = massQuote.quotes().count();
-                if (gate.mayRequest(massQuote.request(), massQuote.sendTimeNs(), onlyWithdraws(massQuote.sbeRewind()), count)) {
+                if (gate.mayRequest(massQuote.request(), massQuote.sendTimeNs(), isWithdrawal, count)) {
                     gate.onRequested(massQuote.request(), commands.massQuote(session, massQuote.sbeRewind()));
                 }
             }
             case ResetProtectionDecoder.TEMPLATE_ID -> {
                 resetProtection.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(resetProtection.request(), resetProtection.sendTimeNs(), false)) {
+                if (gate.mayRequest(resetProtection.request(), resetProtection.sendTimeNs(), isWithdrawal)) {
                     gate.onRequested(resetProtection.request(), commands.resetProtection(session, resetProtection));
+                }
+            }
+            case CancelAllOrdersDecoder.TEMPLATE_ID -> {
+                cancelAll.wrap(message, BLOCK, blockLength, version);
+                if (gate.mayRequest(cancelAll.request(), cancelAll.sendTimeNs(), isWithdrawal)) {
+                    gate.onRequested(cancelAll.request(), commands.cancelAllOrders(session, cancelAll));
                 }
             }
             case ChangeMarginDecoder.TEMPLATE_ID -> changeMargin(session, new ChangeMarginDecoder().wrap(message, BLOCK,
@@ -139,17 +148,11 @@ final class RequestAdapter {
         }
     }
 
-    private static boolean onlyWithdraws(final MassQuoteDecoder request) {
-        for (final MassQuoteDecoder.QuotesDecoder quote : request.quotes()) {
-            if (quote.bidQuantity() != 0 || quote.askQuantity() != 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private void onQuery(final BinarySession session, final DirectBuffer message) {
         switch (header.templateId()) {
+            case HeartbeatDecoder.TEMPLATE_ID -> {
+                // Every frame counts as a sign of life, so there is nothing else to do.
+            }
             case OpenOrdersRequestDecoder.TEMPLATE_ID ->
                 session.queries().openOrders(openOrders.wrapAndApplyHeader(message, 0, header).queryId());
             case BalancesRequestDecoder.TEMPLATE_ID ->
@@ -160,6 +163,8 @@ final class RequestAdapter {
                 .wrapAndApplyHeader(message, 0, header).queryId(), true);
             case PositionsRequestDecoder.TEMPLATE_ID -> session.queries().positions(new PositionsRequestDecoder()
                 .wrapAndApplyHeader(message, 0, header).queryId());
+            case ProtectionRequestDecoder.TEMPLATE_ID ->
+                session.queries().protections(new ProtectionRequestDecoder().wrapAndApplyHeader(message, 0, header).queryId());
             case RetransmitRequestDecoder.TEMPLATE_ID ->
                 session.queries().retransmit(retransmit.wrapAndApplyHeader(message, 0, header), session.nextReport());
             case SubscribeDecoder.TEMPLATE_ID ->

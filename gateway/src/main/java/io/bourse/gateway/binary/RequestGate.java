@@ -13,13 +13,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Admits the requests of one connection by their numbers and rates, and remembers their times. Runs on its event loop. */
 final class RequestGate {
-    /** Cancels reduce risk, so they have a larger budget. */
-    private static final int CANCEL_FACTOR = 2;
     private static final int QUERIES_PER_SECOND = 100;
     private static final int BUSY_RETRY_MS = 10;
     private static final int NO_LEADER_RETRY_MS = 500;
     private static final int REQUEST = Frame.BODY + 8 + RequestDoneDecoder.requestEncodingOffset();
     private static final int SESSION = Frame.BODY + 8 + RequestDoneDecoder.sessionIdEncodingOffset();
+    private static final int LOG_TIME = Frame.BODY + 8 + RequestDoneDecoder.timeNsEncodingOffset();
     private static final int TIMES = Frame.BODY + 8 + RequestDoneDecoder.sendTimeNsEncodingOffset();
 
     private final EpochNanoClock clock = new OffsetEpochNanoClock();
@@ -43,7 +42,7 @@ final class RequestGate {
         answeredRequest = lastRequest;
         final long nowNs = System.nanoTime();
         budget = new RequestBudget(requestsPerSecond, nowNs);
-        cancelBudget = new RequestBudget(CANCEL_FACTOR * requestsPerSecond, nowNs);
+        cancelBudget = new RequestBudget(RequestBudget.WITHDRAWAL_FACTOR * requestsPerSecond, nowNs);
         queryBudget = new RequestBudget(QUERIES_PER_SECOND, nowNs);
     }
 
@@ -94,16 +93,20 @@ final class RequestGate {
         refuse(request, SessionCode.NO_LEADER, NO_LEADER_RETRY_MS);
     }
 
-    /** Adds the times that only this connection knows to the answer to one of its requests. */
+    /**
+     * Adds the times that only this connection knows to the answer to one of its requests. The clocks of the gateway and the
+     * leader differ even on one host, so the time of the log bounds both times of the gateway.
+     */
     void stamp(final UnsafeBuffer frame) {
         if (frame.getShort(Frame.BODY + 2, ByteOrder.LITTLE_ENDIAN) == RequestDoneDecoder.TEMPLATE_ID) {
+            final long logTimeNs = frame.getLong(LOG_TIME, ByteOrder.LITTLE_ENDIAN);
             if (times != null && frame.getInt(SESSION, ByteOrder.LITTLE_ENDIAN) == sessionId) {
                 final long request = frame.getLong(REQUEST, ByteOrder.LITTLE_ENDIAN);
                 answeredRequest = Math.max(answeredRequest, request);
                 frame.putLong(TIMES, times.sendTimeNs(request), ByteOrder.LITTLE_ENDIAN);
-                frame.putLong(TIMES + 8, times.receivedTimeNs(request), ByteOrder.LITTLE_ENDIAN);
+                frame.putLong(TIMES + 8, Math.min(times.receivedTimeNs(request), logTimeNs), ByteOrder.LITTLE_ENDIAN);
             }
-            frame.putLong(TIMES + 16, clock.nanoTime(), ByteOrder.LITTLE_ENDIAN);
+            frame.putLong(TIMES + 16, Math.max(clock.nanoTime(), logTimeNs), ByteOrder.LITTLE_ENDIAN);
         }
     }
 

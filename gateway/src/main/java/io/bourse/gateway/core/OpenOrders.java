@@ -8,6 +8,7 @@ import io.bourse.gateway.request.RequestErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /** Reads the open orders of an account, which the cluster returns in pages. Instrument 0 stands for all instruments. */
@@ -26,11 +27,16 @@ public final class OpenOrders {
     public static CompletableFuture<OrderPage> read(
         final ClusterRequests cluster, final long accountId, final int instrumentId, final long afterOrderId,
         final Predicate<OrderPage> reader) {
-        return cluster.openOrders(accountId, instrumentId, afterOrderId).thenCompose(page -> {
+        return read(after -> cluster.openOrders(accountId, instrumentId, after), afterOrderId, reader);
+    }
+
+    /** The same for any query of the page after an order id. */
+    public static CompletableFuture<OrderPage> read(
+        final LongFunction<CompletableFuture<OrderPage>> query, final long afterOrderId, final Predicate<OrderPage> reader) {
+        return query.apply(afterOrderId).thenCompose(page -> {
             RequestErrors.requireOk(page.code());
             return reader.test(page) && page.more() ?
-                read(cluster, accountId, instrumentId, page.orders().getLast().orderId(), reader) :
-                CompletableFuture.completedFuture(page);
+                read(query, page.orders().getLast().orderId(), reader) : CompletableFuture.completedFuture(page);
         });
     }
 }

@@ -11,6 +11,7 @@ import io.bourse.schema.Side;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The quotes of a request in a text protocol, in ticks and lots. A side that cannot be converted is withdrawn, as the engine does
@@ -18,8 +19,13 @@ import java.util.Optional;
  * that lacks a field makes the whole request malformed.
  */
 public final class QuoteForm {
+    private static final Pattern ZERO = Pattern.compile("0+(\\.0+)?");
+
     /** The decimal numbers of a side. Without both, the side is withdrawn. */
     public record Texts(Optional<String> price, Optional<String> quantity) {
+        private boolean withdraws() {
+            return quantity.map(text -> ZERO.matcher(text).matches()).orElse(price.isEmpty());
+        }
     }
 
     /** A side that the gateway has rejected. */
@@ -48,26 +54,22 @@ public final class QuoteForm {
     }
 
     private Units side(final Instrument instrument, final Side side, final Texts texts) {
+        if (texts.withdraws()) {
+            return Units.WITHDRAWN;
+        }
+        final String quantity = required(texts.quantity, "quantity");
+        final String price = required(texts.price, "price");
         try {
-            return units(instrument, texts);
+            return units(instrument, price, quantity);
         } catch (final RequestError reason) {
-            if (reason.code() == RequestCode.MISSING_FIELD) {
-                throw reason;
-            }
             rejectedSides.add(new RejectedSide(instrument, side, reason));
             return Units.WITHDRAWN;
         }
     }
 
-    private static Units units(final Instrument instrument, final Texts texts) {
-        if (texts.price.isEmpty() && texts.quantity.isEmpty()) {
-            return Units.WITHDRAWN;
-        }
-        final long lots = lots(instrument, required(texts.quantity, "quantity"));
-        if (lots == 0) {
-            return Units.WITHDRAWN;
-        }
-        final long priceTicks = Field.units(required(texts.price, "price"), instrument::parsePrice,
+    private static Units units(final Instrument instrument, final String price, final String quantity) {
+        final long lots = lots(instrument, quantity);
+        final long priceTicks = Field.units(price, instrument::parsePrice,
             problem -> TradingCode.INVALID_PRICE.error("The price " + problem + "."));
         return new Units(priceTicks, lots);
     }

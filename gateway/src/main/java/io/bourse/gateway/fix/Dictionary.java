@@ -45,6 +45,14 @@ public final class Dictionary {
         xml = add(xml, RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT", "MassQuote");
         xml = add(xml, RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY", "MassQuote");
         xml = add(xml, RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT", "MassQuote");
+        xml = add(xml, RequestFields.MAX_NET_LOTS, "ProtectionMaxNetLots", "QTY", "MassQuote");
+        xml = add(xml, ProtectionMessages.IS_TRIGGERED, "ProtectionIsTriggered", "BOOLEAN");
+        xml = add(xml, ProtectionMessages.WINDOW_LOTS, "ProtectionWindowLots", "QTY");
+        xml = add(xml, ProtectionMessages.WINDOW_FILLS, "ProtectionWindowFills", "INT");
+        xml = add(xml, ProtectionMessages.WINDOW_NET_LOTS, "ProtectionWindowNetLots", "QTY");
+        xml = xml.replaceFirst("(?s)<message name=\"MassQuoteAcknowledgement\".*?<field name=\"QuoteSetID\".*?>",
+            use("ProtectionWindowMs", "ProtectionMaxLots", "ProtectionMaxFills", "ProtectionMaxNetLots", "ProtectionIsTriggered",
+                "ProtectionWindowLots", "ProtectionWindowFills", "ProtectionWindowNetLots"));
         xml = add(xml, OrderTerms.PREVENTION_MODE, PREVENTION_MODE, "STRING", "NewOrderSingle", "OrderCancelReplaceRequest");
         xml = xml.replaceFirst("(?s)<message name=\"NewOrderList\".*?<field name=\"ListSeqNo\".*?>",
             use(Stream.concat(Stream.of(PREVENTION_MODE), FixFlags.OF_REQUESTS.stream().map(FixFlags::name))

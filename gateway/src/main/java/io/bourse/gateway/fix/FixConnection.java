@@ -34,9 +34,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -53,8 +51,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     private static final int LOGON_TIMEOUT_MS = 5_000;
     private static final String CUT_OFF = "NO_LEADER: this gateway has lost the cluster; log on at another one";
 
-    /** Messages that have not been processed yet; at most those of one read. */
-    private final Deque<String> received = new ArrayDeque<>();
+    private final Backlog received = new Backlog();
     private final List<Stored> stored = new ArrayList<>();
     private final FixServer server;
     private ChannelHandlerContext context;
@@ -387,6 +384,14 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
             refuse(CUT_OFF);
             end(CUT_OFF);
         });
+    }
+
+    @Override
+    public void onSkipped(final long request) {
+        final FixSession current = session;
+        if (current != null) {
+            current.execute(() -> current.onMarked(request));
+        }
     }
 
     @Override

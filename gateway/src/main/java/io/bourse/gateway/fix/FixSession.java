@@ -1,6 +1,5 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.gateway.limits.RequestBudget;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ClientSessions;
@@ -29,7 +28,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -88,7 +86,7 @@ final class FixSession extends ApplicationAdapter {
      * @param newestReport of the account
      */
     FixSession(
-        final FixServer server, final ChannelHandlerContext context, final Deque<String> received,
+        final FixServer server, final ChannelHandlerContext context, final Backlog received,
         final ClientConnection connection, final Logon logon, final long lastRequest, final long nextReport,
         final long newestReport) {
         final long accountId = connection.accountId();
@@ -111,8 +109,7 @@ final class FixSession extends ApplicationAdapter {
         session = QuickFixSessions.create(this, logon.compId(), context.channel().id().asLongText(),
             logon.nextExpected() != 0 || logon.msgSeqNum() == 1, early);
         sent = (SentMessages) session.getStore();
-        inbox = new Inbox(this, session, context, received, new RequestBudget(server.requestsPerSecond(), System.nanoTime()),
-            requests, progress, early);
+        inbox = new Inbox(this, session, context, received, server, requests, progress, early);
         session.setHeartBeatInterval(logon.heartbeatSeconds());
         try {
             session.setNextTargetMsgSeqNum(isAnew ? logon.msgSeqNum() : expected);
@@ -148,7 +145,6 @@ final class FixSession extends ApplicationAdapter {
         if (isAnew) {
             progress.onNumbersRestarted();
         }
-        reports.start();
         readOn();
     }
 
@@ -290,6 +286,11 @@ final class FixSession extends ApplicationAdapter {
     /** A request was not sent in time. It is refused when the exchange has consumed its number. */
     void onNotSent(final long request) {
         requests.onNotSent(request);
+    }
+
+    void onMarked(final long request) {
+        requests.onMarked(request);
+        readOn();
     }
 
     Queries queries() {

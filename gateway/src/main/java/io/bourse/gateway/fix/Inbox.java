@@ -1,5 +1,6 @@
 package io.bourse.gateway.fix;
 
+import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.limits.RequestBudget;
 import io.netty.channel.ChannelHandlerContext;
 import quickfix.FieldException;
@@ -18,26 +19,37 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 
 import java.io.IOException;
-import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/** Passes the received messages to QuickFIX/J, as fast as the budget of the connection and its waiting requests allow. */
+/**
+ * Passes the received messages to QuickFIX/J, as fast as the budget of the connection and its waiting requests allow. A
+ * withdrawal must not overtake the orders that it is meant to cancel, so the messages before it pass on credit.
+ */
 final class Inbox {
     private static final String MESSAGE_BEGIN = "8=" + FixSession.BEGIN_STRING + '\u0001';
 
     /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but answers cannot. */
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
+    /** How far a client may be ahead of its budget while a withdrawal waits. */
+    private static final long CREDIT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** Credit must leave room for other accounts in the gateway's queue of unsent requests. */
+    private static final double CREDIT_RING_USAGE_MAX = 0.25;
+    /** The longest time until the next look at a message that waits. */
+    private static final long RECHECK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long UNTIL_WOKEN = Long.MAX_VALUE;
 
     private final EarlyMessages early;
     private final FixSession owner;
     private final Session session;
     private final ChannelHandlerContext context;
-    private final Deque<String> received;
+    private final Backlog received;
+    private final ClusterRequests cluster;
     private final RequestBudget budget;
+    private final RequestBudget withdrawalBudget;
     private final Requests requests;
     private final StoredProgress progress;
 
-    /** Orders or quotes of the last message. The next message waits until the budget has room for them. */
+    /** Orders or quotes of the message that is being processed. */
     private int weight = 1;
     private long excusedBytes;
     private boolean isHandling;
@@ -45,14 +57,16 @@ final class Inbox {
     private boolean isShut;
 
     Inbox(
-        final FixSession owner, final Session session, final ChannelHandlerContext context, final Deque<String> received,
-        final RequestBudget budget, final Requests requests, final StoredProgress progress, final EarlyMessages early) {
+        final FixSession owner, final Session session, final ChannelHandlerContext context, final Backlog received,
+        final FixServer server, final Requests requests, final StoredProgress progress, final EarlyMessages early) {
         this.early = early;
         this.owner = owner;
         this.session = session;
         this.context = context;
         this.received = received;
-        this.budget = budget;
+        cluster = server.cluster();
+        budget = new RequestBudget(server.requestsPerSecond(), System.nanoTime());
+        withdrawalBudget = new RequestBudget(RequestBudget.WITHDRAWAL_FACTOR * server.requestsPerSecond(), System.nanoTime());
         this.requests = requests;
         this.progress = progress;
     }
@@ -72,39 +86,60 @@ final class Inbox {
         isShut = true;
     }
 
-    /** Processes the received messages as long as there is room. If some are left, reading from the connection stops. */
+    /** Processes the received messages as long as there is room. If too many are left, reading from the connection stops. */
     void readOn() {
         // This method may be called again while a message is being processed.
         if (isHandling) {
             return;
         }
         isHandling = true;
-        while (!received.isEmpty() && mayReceive()) {
+        long waitNs = waitNs();
+        while (waitNs <= 0) {
+            final RequestBudget charged = received.isWithdrawalNext() ? withdrawalBudget : budget;
             progress.onMessage(session.isLoggedOn());
             weight = 1;
             receive(received.remove());
+            charged.charge(System.nanoTime(), weight);
             progress.mark();
+            waitNs = waitNs();
         }
         isHandling = false;
+        if (waitNs != UNTIL_WOKEN) {
+            recheckAfter(Math.min(waitNs, RECHECK_NS));
+        }
         if (!owner.isClosed()) {
-            context.channel().config().setAutoRead(received.isEmpty());
+            context.channel().config().setAutoRead(!received.isFull());
             context.flush();
         }
     }
 
-    private boolean mayReceive() {
-        if (owner.isClosed() || isThrottled || !owner.isEnding() && !requests.hasRoom()) {
-            return false;
+    /** How long the next message must wait; 0 or less if it may be processed now. */
+    private long waitNs() {
+        if (received.isEmpty() || owner.isClosed()) {
+            return UNTIL_WOKEN;
         }
-        final long waitNs = budget.take(System.nanoTime(), weight);
-        if (waitNs > 0) {
+        final long usualNs = (received.isWithdrawalNext() ? withdrawalBudget : budget).waitNs(System.nanoTime());
+        final boolean hasRoom = owner.isEnding() || requests.hasRoom();
+        if (hasRoom && usualNs <= 0) {
+            return 0;
+        }
+        if (!received.hasWithdrawal() || !requests.hasRoomForWithdrawal()) {
+            return hasRoom ? usualNs : UNTIL_WOKEN;
+        }
+        if (received.isWithdrawalNext() && usualNs > 0) {
+            return usualNs;
+        }
+        return cluster.ringUsage() > CREDIT_RING_USAGE_MAX ? RECHECK_NS : usualNs - CREDIT_NS;
+    }
+
+    private void recheckAfter(final long waitNs) {
+        if (!isThrottled) {
             isThrottled = true;
             context.executor().schedule(() -> {
                 isThrottled = false;
                 readOn();
             }, waitNs, TimeUnit.NANOSECONDS);
         }
-        return waitNs == 0;
     }
 
     private void receive(final String text) {

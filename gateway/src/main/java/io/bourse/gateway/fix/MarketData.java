@@ -65,6 +65,10 @@ final class MarketData implements Subscriptions.Output {
         private final List<Trade> trades = new ArrayList<>();
         private final List<MarketView> views = new ArrayList<>();
         private boolean isLoaded;
+        /** Whether it has caught up since its snapshot, which may be old. */
+        private boolean isCurrent;
+        /** The time of its last change. */
+        private long timeNs;
     }
 
     private final Map<Integer, Book> books = new HashMap<>();
@@ -169,7 +173,7 @@ final class MarketData implements Subscriptions.Output {
         frameCount = 0;
         subscriptions.send();
         for (final Book book : books.values()) {
-            if (book.isLoaded && session.hasRoom()) {
+            if (book.isLoaded && book.isCurrent && session.hasRoom()) {
                 send(book);
             }
         }
@@ -179,17 +183,13 @@ final class MarketData implements Subscriptions.Output {
         }
     }
 
-    /** The snapshot with which a book begins may be old. So a snapshot for the client waits until no update is left. */
     private void send(final Book book) {
         final boolean isChanged = !book.bids.changed().isEmpty() || !book.asks.changed().isEmpty() || !book.trades.isEmpty();
-        if (!hasRoom() && book.views.stream().anyMatch(view -> view.needsSnapshot) && book.trades.size() < FRAMES_OF_ROUND) {
-            return;
-        }
         for (final MarketView view : book.views) {
             // A snapshot can be large, so it waits until the client has read the one before, unless trades would be lost.
             final boolean waitsForReader = view.needsSnapshot && !session.hasRoom() && book.trades.isEmpty();
             if (!waitsForReader && (isChanged || view.needsSnapshot)) {
-                view.update(List.of(book.bids, book.asks), book.trades).forEach(session::send);
+                view.update(List.of(book.bids, book.asks), book.trades, book.timeNs).forEach(session::send);
             }
         }
         book.views.removeIf(view -> !view.terms.isSubscription() && !view.needsSnapshot);
@@ -226,19 +226,27 @@ final class MarketData implements Subscriptions.Output {
             case PublicTradeDecoder.TEMPLATE_ID ->
                 books.get(trade.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).instrumentId()).trades.add(new Trade(
                     trade.tradeId(), trade.timeNs(), trade.price(), trade.quantity(), trade.takerSide().name()));
-            default -> apply(books.get(best.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).instrumentId()));
+            default ->
+                apply(books.get(best.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).instrumentId()), best.timeNs());
         }
+    }
+
+    @Override
+    public void onCurrent(final int instrumentId, final long updateId) {
+        books.get(instrumentId).isCurrent = true;
     }
 
     private static void reset(final Book book) {
         book.isLoaded = false;
+        book.isCurrent = false;
         book.changes.clear();
         book.bids.lots().clear();
         book.asks.lots().clear();
         book.views.forEach(view -> view.needsSnapshot = true);
     }
 
-    private static void apply(final Book book) {
+    private static void apply(final Book book, final long timeNs) {
+        book.timeNs = timeNs;
         for (final Change each : book.changes) {
             final Levels side = each.side == Side.BUY ? book.bids : book.asks;
             side.lots().compute(each.priceTicks, (ticks, before) -> each.lots == 0 ? null : each.lots);

@@ -3,6 +3,7 @@ package io.bourse.gateway.fix;
 import io.bourse.client.Instrument;
 import quickfix.Group;
 import quickfix.Message;
+import quickfix.UtcTimestampPrecision;
 import quickfix.field.MDEntryDate;
 import quickfix.field.MDEntryID;
 import quickfix.field.MDEntryPx;
@@ -15,6 +16,8 @@ import quickfix.field.MsgType;
 import quickfix.field.NoMDEntries;
 import quickfix.field.Symbol;
 import quickfix.field.Text;
+import quickfix.field.converter.UtcDateOnlyConverter;
+import quickfix.field.converter.UtcTimeOnlyConverter;
 
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -51,14 +54,16 @@ final class MarketView {
     private final Instrument instrument;
     /** The levels that the client has, by MDEntryType. */
     private final Map<Character, Map<Long, Long>> sent = new HashMap<>();
+    private LocalDateTime time;
 
     MarketView(final Terms terms, final Instrument instrument) {
         this.terms = terms;
         this.instrument = instrument;
     }
 
-    /** The messages that bring the client up to date. */
-    List<Message> update(final List<Levels> book, final List<Trade> trades) {
+    /** The messages that bring the client up to date with a book, which has last changed at a time. */
+    List<Message> update(final List<Levels> book, final List<Trade> trades, final long timeNs) {
+        time = Answers.time(timeNs);
         final Message snapshot = QueryAnswers.answer(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, terms.request, MDReqID.FIELD);
         final Message changes = QueryAnswers.answer(MsgType.MARKET_DATA_INCREMENTAL_REFRESH, terms.request, MDReqID.FIELD);
         final List<Levels> sides = book.stream().filter(side -> terms.types.indexOf(side.type) >= 0).toList();
@@ -70,8 +75,7 @@ final class MarketView {
             needsSnapshot = false;
             changes.removeGroup(NoMDEntries.FIELD);
             snapshot.setString(Symbol.FIELD, instrument.symbol());
-            snapshot.setInt(NoMDEntries.FIELD, 0);
-            sides.forEach(side -> addLevels(side, snapshot));
+            snapshot.setString(NoMDEntries.FIELD, snapshotEntries(sides));
             messages.add(snapshot);
         }
         if (terms.isSubscription && terms.types.indexOf(MDEntryType.TRADE) >= 0) {
@@ -92,11 +96,27 @@ final class MarketView {
         return best;
     }
 
-    private void addLevels(final Levels side, final Message snapshot) {
-        final Map<Long, Long> shown = shown(side);
-        sent.put(side.type, new HashMap<>(shown));
-        shown.forEach((ticks, lots) -> snapshot.addGroupRef(level(
-            Answers.entry(NoMDEntries.FIELD, MDEntryType.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD), side.type, ticks, lots)));
+    /**
+     * The count of the entries, followed by their fields. As groups of QuickFIX/J, the levels of a large book would occupy the
+     * event loop ten times as long, and cancels would wait for that.
+     */
+    private String snapshotEntries(final List<Levels> sides) {
+        final String times = field(MDEntryDate.FIELD) + UtcDateOnlyConverter.convert(time.toLocalDate()) +
+            field(MDEntryTime.FIELD) + UtcTimeOnlyConverter.convert(time.toLocalTime(), UtcTimestampPrecision.MILLIS);
+        final String price = field(MDEntryPx.FIELD);
+        final String size = field(MDEntrySize.FIELD);
+        sides.forEach(side -> sent.put(side.type, new HashMap<>(shown(side))));
+        final StringBuilder text = new StringBuilder().append(sides.stream().mapToInt(side -> sent.get(side.type).size()).sum());
+        for (final Levels side : sides) {
+            final String type = field(MDEntryType.FIELD) + side.type;
+            shown(side).forEach((ticks, lots) -> text.append(type).append(price).append(instrument.priceText(ticks))
+                .append(size).append(instrument.quantityText(lots)).append(times));
+        }
+        return text.toString();
+    }
+
+    private static String field(final int tag) {
+        return "\u0001" + tag + "=";
     }
 
     /** Deletions come first, so that the client never holds more levels than it has asked for. */
@@ -122,10 +142,8 @@ final class MarketView {
 
     private Group entry(final Trade trade) {
         final Group entry = change(MDUpdateAction.NEW, MDEntryType.TRADE, trade.priceTicks, trade.quantityLots);
-        final LocalDateTime time = Answers.time(trade.timeNs);
         entry.setString(MDEntryID.FIELD, Long.toString(trade.tradeId));
-        entry.setUtcDateOnly(MDEntryDate.FIELD, time.toLocalDate());
-        entry.setUtcTimeOnly(MDEntryTime.FIELD, time.toLocalTime(), true);
+        setTime(entry, Answers.time(trade.timeNs));
         entry.setString(Text.FIELD, trade.takerSide);
         return entry;
     }
@@ -135,13 +153,15 @@ final class MarketView {
             Symbol.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD, MDEntryDate.FIELD, MDEntryTime.FIELD, Text.FIELD);
         entry.setChar(MDUpdateAction.FIELD, action);
         entry.setString(Symbol.FIELD, instrument.symbol());
-        return level(entry, type, ticks, lots);
-    }
-
-    private Group level(final Group entry, final char type, final long ticks, final long lots) {
         entry.setChar(MDEntryType.FIELD, type);
         entry.setString(MDEntryPx.FIELD, instrument.priceText(ticks));
         entry.setString(MDEntrySize.FIELD, instrument.quantityText(lots));
+        setTime(entry, time);
         return entry;
+    }
+
+    private static void setTime(final Group entry, final LocalDateTime utc) {
+        entry.setUtcDateOnly(MDEntryDate.FIELD, utc.toLocalDate());
+        entry.setUtcTimeOnly(MDEntryTime.FIELD, utc.toLocalTime(), true);
     }
 }

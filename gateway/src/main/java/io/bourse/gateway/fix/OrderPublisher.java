@@ -4,8 +4,10 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.Protections;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.cluster.Text;
+import io.bourse.gateway.core.ProtectionLimits;
 import io.bourse.gateway.fix.Requests.Request;
 import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.schema.AmendAndRenameOrderEncoder;
@@ -102,10 +104,14 @@ final class OrderPublisher {
         return send(request, massQuote.encodedLength());
     }
 
-    boolean resetProtection(final Request request, final int quoteSetId, final RequestFields.Protection limits) {
+    boolean resetProtection(final Request request, final int quoteSetId, final Protections.Limits limits) {
         header(resetProtection.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
-        resetProtection.windowNs(limits.windowNs()).maxLots(limits.maxLots()).maxFills(limits.maxFills()).quoteSetId(quoteSetId);
-        return send(request, ResetProtectionEncoder.BLOCK_LENGTH);
+        limits.encode(resetProtection.quoteSetId(quoteSetId));
+        return send(request, limits.blockLength());
+    }
+
+    void requireSupported(final Protections.Limits limits) {
+        ProtectionLimits.requireSupported(requests, limits);
     }
 
     /** Consumes a request number without any other effect. */

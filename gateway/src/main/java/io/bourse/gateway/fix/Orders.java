@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.PastOrders;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * The open orders of an account and those that have ended lately, as the reports of a connection have left them. Others are
@@ -37,11 +37,11 @@ import java.util.function.Consumer;
 final class Orders {
     /** Maximum number of cached orders; dropped ones are looked up again. */
     private static final int KNOWN_MAX = 10_000;
-    /** The same for open orders, which need a {@code LookBack} once they are dropped: an account's default limit. */
+    /** The same for open orders, which lose their references once they are dropped: an account's default limit. */
     static final int OPEN_MAX = 100_000;
-    /** How long the reject of a cancel waits for its order, and how long rejects do not wait after that was in vain. */
-    private static final long REJECT_WAIT_MS = 1_000;
-    private static final long REJECT_PAUSE_NS = TimeUnit.SECONDS.toNanos(30);
+    /** How long a message waits for its order, and how long messages do not wait after that was in vain. */
+    private static final long LOOKUP_WAIT_MS = 700;
+    private static final long LOOKUP_PAUSE_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Long, FixOrder> known = new Newest<>(OPEN_MAX);
     private final Map<Long, FixOrder> ended = new Newest<>();
@@ -71,15 +71,6 @@ final class Orders {
         this.executor = executor;
     }
 
-    /** Reads the open orders from the engine, so that their next reports need no {@code LookBack}. */
-    CompletableFuture<?> loadOpen(final Consumer<OrderState> reader) {
-        final List<OrderState> open = new ArrayList<>();
-        return OpenOrders.read(cluster, accountId, 0, 0, page -> {
-            page.orders().forEach(order -> open.add(OrderState.of(order, page.reportNumber())));
-            return open.size() < KNOWN_MAX;
-        }).thenRunAsync(() -> open.forEach(reader), executor);
-    }
-
     /** The number of the account's newest report in the engine. */
     CompletableFuture<Long> newestReport() {
         return cluster.openOrders(accountId, 0, Long.MAX_VALUE - 1).thenApply(page -> {
@@ -93,10 +84,16 @@ final class Orders {
         if (report.change() instanceof OrderChange.Accepted) {
             onEnter(report.order().clientOrderId());
             put(report.order());
-        } else if (!known.containsKey(report.order().orderId())) {
+        } else if (!isKnownAs(report.before())) {
             put(report.before());
         }
         return known.get(report.order().orderId());
+    }
+
+    /** A known order is in a later state when reports are read again. */
+    private boolean isKnownAs(final OrderState state) {
+        final FixOrder order = known.get(state.orderId());
+        return order != null && order.state == state;
     }
 
     /** Adds an order, if the catalogue has its instrument. One whose reports are read again keeps its references. */
@@ -165,19 +162,19 @@ final class Orders {
         return reported != null && reported.state.isNewerThan(read.state) ? reported : read;
     }
 
-    /** Whether it is worth waiting for {@link #findForReject}. */
+    /** Whether it is worth waiting for {@link #findSoon}. */
     boolean mayFind(final long orderId, final String clientOrderId) {
         final boolean wasRejected = orderId == 0 && rejected.contains(clientOrderId);
         return !wasRejected && System.nanoTime() - lookupsResumeNs >= 0;
     }
 
-    /** The order of a refused cancel or replace; null if it is not found soon. Never fails. */
-    CompletableFuture<FixOrder> findForReject(final long orderId, final String clientOrderId) {
+    /** Like {@link #find}, but null if it is not found soon. Never fails. */
+    CompletableFuture<FixOrder> findSoon(final long orderId, final String clientOrderId) {
         if (!mayFind(orderId, clientOrderId)) {
             return CompletableFuture.completedFuture(null);
         }
-        return find(orderId, clientOrderId).orTimeout(REJECT_WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(failure -> {
-            lookupsResumeNs = System.nanoTime() + REJECT_PAUSE_NS;
+        return find(orderId, clientOrderId).orTimeout(LOOKUP_WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(failure -> {
+            lookupsResumeNs = System.nanoTime() + LOOKUP_PAUSE_NS;
             return null;
         });
     }
@@ -232,10 +229,12 @@ final class Orders {
                 () -> new FixOrder(OrderState.of(open, page.reportNumber()), instrument)), executor);
     }
 
-    /** The open orders that are quotes of a client session. */
-    CompletableFuture<List<OpenOrder>> findQuotes(final int sessionId) {
-        return OpenOrders.all(cluster, accountId, 0).thenApply(orders ->
-            orders.stream().filter(it -> it.quoteSetId() != 0 && it.terms().sessionId() == sessionId).toList());
+    /** The open orders that are quotes of a client session, in one instrument or for 0 in all. */
+    CompletableFuture<List<OpenOrder>> findQuotes(final int sessionId, final int instrumentId) {
+        final List<OpenOrder> sides = new ArrayList<>();
+        final QuoteRequests requests = new QuoteRequests(cluster);
+        return OpenOrders.read(after -> requests.quotes(accountId, instrumentId, after), 0, page -> sides.addAll(page.orders()))
+            .thenApply(last -> sides.stream().filter(it -> it.quoteSetId() != 0 && it.terms().sessionId() == sessionId).toList());
     }
 
     /** Finds the newest list with a ListID; null if there is none. Only PostgreSQL has these ids. */

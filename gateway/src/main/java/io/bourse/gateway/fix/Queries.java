@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.gateway.core.Catalogue;
@@ -55,7 +56,7 @@ import java.util.function.Supplier;
 final class Queries {
     static final Set<String> TYPES = Set.of(MsgType.MARKET_DATA_REQUEST, MsgType.SECURITY_LIST_REQUEST,
         MsgType.SECURITY_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST, MsgType.TRADE_CAPTURE_REPORT_REQUEST,
-        MsgType.REQUEST_FOR_POSITIONS, MsgType.COLLATERAL_INQUIRY);
+        MsgType.REQUEST_FOR_POSITIONS, MsgType.COLLATERAL_INQUIRY, MsgType.QUOTE_STATUS_REQUEST);
 
     private static final int SECURITIES_OF_MESSAGE = 100;
     private static final int TRADES_OF_PAGE = 500;
@@ -128,6 +129,8 @@ final class Queries {
             case MsgType.ORDER_MASS_STATUS_REQUEST -> begin(request, massStatus(request));
             case MsgType.REQUEST_FOR_POSITIONS -> positions(request);
             case MsgType.COLLATERAL_INQUIRY -> begin(request, onePage(futures.wallets(request)));
+            case MsgType.QUOTE_STATUS_REQUEST -> begin(request, onePage(() ->
+                List.of(ProtectionMessages.status(request, new QuoteRequests(cluster).protections(accountId).join()))));
             default -> begin(request, tradeCapture(request));
         }
     }

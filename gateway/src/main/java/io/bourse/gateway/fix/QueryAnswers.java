@@ -34,6 +34,7 @@ import quickfix.field.NoSides;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrderID;
 import quickfix.field.PreviouslyReported;
+import quickfix.field.QuoteStatusReqID;
 import quickfix.field.RoundLot;
 import quickfix.field.SecondaryExecID;
 import quickfix.field.SecurityReqID;
@@ -97,6 +98,7 @@ final class QueryAnswers {
             default -> answer = Answers.refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(),
                 Answers.type(request), request.getOptionalString(MassStatusReqID.FIELD)
                     .or(() -> request.getOptionalString(SecurityReqID.FIELD))
+                    .or(() -> request.getOptionalString(QuoteStatusReqID.FIELD))
                     .or(() -> request.getOptionalString(SecurityStatusReqID.FIELD)).orElse(""), reason);
         }
         answer.setString(Text.FIELD, Answers.text(reason));

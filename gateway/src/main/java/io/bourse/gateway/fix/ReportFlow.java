@@ -1,15 +1,12 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.gateway.core.Catalogue;
-import io.bourse.gateway.reports.LookBack;
 import io.bourse.gateway.reports.OrderChange;
 import io.bourse.gateway.reports.OrderReport;
 import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.reports.OrderTracker;
 import io.bourse.gateway.reports.Report;
 import io.bourse.gateway.reports.ReportParser;
-import io.bourse.gateway.request.RequestErrors;
-import io.bourse.gateway.request.TradingCode;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.trading.SessionCode;
 import quickfix.Message;
@@ -26,7 +23,7 @@ import java.util.function.Supplier;
  * reports by its answers to TestRequests, whose id is the number of the next report. Runs on the event loop of the connection.
  */
 final class ReportFlow {
-    /** Pauses before the next attempt, when an instrument or the recordings are not available, and after a failed lookup. */
+    /** Pauses before the next attempt, when an instrument is not known yet, and after a failed query. */
     private static final int PAUSE_MS = 50;
     private static final int RETRY_MS = 1_000;
     /** Confirmed reports whose fills are sent again to a client with an older store. */
@@ -67,10 +64,6 @@ final class ReportFlow {
     private long askedReport;
     private long commandEnd;
     private boolean isLoading;
-    /** Null unless the reader has gone back to find an order. */
-    private LookBack lookBack;
-    /** See {@link LookBack#oldestOrderId}. */
-    private long oldestOrderId;
     private long unconfirmedReport;
     /** Id of the pending TestRequest; 0 for none. */
     private long testedReport;
@@ -102,12 +95,6 @@ final class ReportFlow {
         }
     }
 
-    /** Called before the first request is sent. Reports follow when the engine has listed the open orders, or has failed to. */
-    void start() {
-        isLoading = true;
-        session.whenComplete(orders.loadOpen(order -> add(order, Long.MAX_VALUE)), (nothing, failure) -> resume());
-    }
-
     void close() {
         reader.close();
     }
@@ -133,8 +120,7 @@ final class ReportFlow {
 
     /** The first report that has not been converted. */
     private long nextReport() {
-        final long unread = lookBack != null ? lookBack.report() : reader.nextNumber() - (waiting == null ? 0 : 1);
-        return Math.min(unread, tracker.firstHeld());
+        return Math.min(reader.nextNumber() - (waiting == null ? 0 : 1), tracker.firstHeld());
     }
 
     /** Returns whether the id confirms reports. */
@@ -160,7 +146,6 @@ final class ReportFlow {
         tracker.dropHeld();
         waiting = null;
         lookedUpReport = 0;
-        lookBack = null;
         seek(unconfirmedReport);
     }
 
@@ -175,7 +160,7 @@ final class ReportFlow {
     void send() {
         boolean hasMore = true;
         while (hasMore && !isLoading && session.hasRoom()) {
-            hasMore = lookBack == null ? sendNext() : lookBack();
+            hasMore = sendNext();
         }
     }
 
@@ -225,30 +210,19 @@ final class ReportFlow {
     }
 
     private boolean lacksOrder(final OrderReport change) {
-        final long orderId = change.order().orderId();
         if (change.isExact() || change.stamp().number() == lookedUpReport) {
             return false;
         }
-        if (orderId < oldestOrderId) {
-            return tracker.order(orderId).filter(order -> !order.isImplied()).isEmpty();
-        }
-        return !tracker.knows(orderId, change.stamp().number());
+        return tracker.order(change.order().orderId()).filter(order -> !order.isImplied()).isEmpty();
     }
 
+    /**
+     * An event of an earlier release has no description, nor has an expiry in the expanded format. The present state of its order
+     * stands in, from the engine or PostgreSQL. If that is not found soon, the client gets what the report itself says.
+     */
     private void findOrder(final OrderReport change) {
-        if (change.order().orderId() >= oldestOrderId) {
-            waiting = null;
-            lookBack = new LookBack(reader, change);
-            return;
-        }
-        // The members have deleted the entry of the order. At most its present state is left, in the engine or in PostgreSQL.
-        // If it has been archived there, the client gets what the report itself says.
         isLoading = true;
-        session.whenComplete(orders.find(change.order().orderId(), ""), (order, failure) -> {
-            if (failure != null && RequestErrors.of(failure).code() != TradingCode.ORDER_ARCHIVED) {
-                pause(RETRY_MS);
-                return;
-            }
+        session.whenComplete(orders.findSoon(change.order().orderId(), ""), (order, failure) -> {
             lookedUpReport = change.stamp().number();
             if (order != null) {
                 add(order.state, lookedUpReport);
@@ -289,25 +263,6 @@ final class ReportFlow {
         if (tracker.isHolding()) {
             session.schedule(session::pump, newest == null ? RETRY_MS : 0);
         }
-    }
-
-    /** Returns false if it has to wait. */
-    private boolean lookBack() {
-        final LookBack.Progress progress = lookBack.advance();
-        if (progress == LookBack.Progress.DONE) {
-            onLookedBack();
-        } else if (progress == LookBack.Progress.MORE) {
-            session.wake();
-        } else if (progress == LookBack.Progress.BLOCKED) {
-            pause(PAUSE_MS);
-        }
-        return progress == LookBack.Progress.DONE;
-    }
-
-    private void onLookedBack() {
-        lookBack.openOrders().forEach(order -> add(order, lookBack.report()));
-        oldestOrderId = Math.max(oldestOrderId, lookBack.oldestOrderId());
-        lookBack = null;
     }
 
     private void onReportsMissing() {

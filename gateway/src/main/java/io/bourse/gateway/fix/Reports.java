@@ -171,6 +171,9 @@ final class Reports {
             fill.isMaker() ? LastLiquidityInd.ADDED_LIQUIDITY : LastLiquidityInd.REMOVED_LIQUIDITY);
         Answers.setFee(report, order.instrument.feeAsset(fill.feeAssetId(), order.state.side() == Side.BUY), fill.fee());
         send(report);
+        if (fill.triggersProtection()) {
+            flow.send(ProtectionMessages.triggered(order.quoteSetId()), stamp.number());
+        }
     }
 
     private Message restated(final FixOrder order, final long remainingLots, final int reason, final String text) {
@@ -287,7 +290,7 @@ final class Reports {
         if (reported != null || !orders.mayFind(orderId, original)) {
             flow.send(reject.apply(reported), report);
         } else {
-            flow.sendWhenFound(() -> orders.findForReject(orderId, original).thenApply(reject), report);
+            flow.sendWhenFound(() -> orders.findSoon(orderId, original).thenApply(reject), report);
         }
     }
 

@@ -3,6 +3,7 @@ package io.bourse.gateway.fix;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.Protections;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.gateway.core.Catalogue;
@@ -55,16 +56,13 @@ import java.util.stream.Stream;
 
 /** Reads the fields of requests in the units of the exchange. Methods throw a {@link RequestError} for an invalid value. */
 final class RequestFields {
-    /** The limits of a quote set; 0: no limit. */
-    record Protection(long windowNs, long maxLots, int maxFills) {
-    }
-
     /** User-defined fields of a MassQuote, because FIX 4.4 has none for the protection of market makers. */
     static final int WINDOW_MS = 20_001;
     static final int MAX_LOTS = 20_002;
     static final int MAX_FILLS = 20_003;
+    static final int MAX_NET_LOTS = 20_008;
 
-    private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS);
+    private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS, MAX_NET_LOTS);
     private static final Set<Integer> OF_ORDER = FixFlags.tagsAnd(OrderTerms.PREVENTION_MODE);
     private static final int LIST_WEIGHT = 20;
     private static final LocalDateTime FIRST_TIME = Answers.time(0);
@@ -206,7 +204,7 @@ final class RequestFields {
     }
 
     /** The limits that a MassQuote sets; null if it has quotes instead. */
-    static Protection protection(final Message massQuote) {
+    static Protections.Limits protection(final Message massQuote) {
         if (PROTECTION.stream().noneMatch(massQuote::isSetField)) {
             return null;
         }
@@ -214,8 +212,9 @@ final class RequestFields {
             .anyMatch(entry -> Stream.of(Symbol.FIELD, BidPx.FIELD, OfferPx.FIELD).anyMatch(entry::isSetField))) {
             throw RequestCode.UNEXPECTED_FIELD.error("A MassQuote that sets the protection must have no Symbol (55) or price.");
         }
-        return new Protection(TimeUnit.MILLISECONDS.toNanos(number(massQuote, WINDOW_MS, Integer.MAX_VALUE)),
-            number(massQuote, MAX_LOTS, Long.MAX_VALUE), (int) number(massQuote, MAX_FILLS, Integer.MAX_VALUE));
+        return new Protections.Limits(TimeUnit.MILLISECONDS.toNanos(number(massQuote, WINDOW_MS, Integer.MAX_VALUE)),
+            number(massQuote, MAX_LOTS, Long.MAX_VALUE), (int) number(massQuote, MAX_FILLS, Integer.MAX_VALUE),
+            number(massQuote, MAX_NET_LOTS, Long.MAX_VALUE));
     }
 
     QuoteForm quotes(final Message massQuote) throws FieldNotFound {

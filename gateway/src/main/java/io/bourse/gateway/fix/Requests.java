@@ -3,6 +3,7 @@ package io.bourse.gateway.fix;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.Protections;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.gateway.core.Catalogue;
@@ -55,6 +56,8 @@ final class Requests {
 
     /** Maximum number of unanswered requests; at the limit no more are read. */
     private static final int UNANSWERED_MAX = 1_000;
+    /** The same while a withdrawal waits. During a recovery, no request is answered before the missed reports are sent. */
+    private static final int UNANSWERED_MAX_FOR_WITHDRAWAL = 20_000;
 
     /**
      * An unanswered request.
@@ -79,6 +82,7 @@ final class Requests {
     private final RequestFields fields;
     private boolean isSearching;
     private long answeredNumber;
+    private long markedNumber;
     private int lastMsgSeqNum;
     /** Parts of the current message after the one that is being sent. */
     private int laterPartCount;
@@ -107,6 +111,11 @@ final class Requests {
     /** Whether another message may be read. */
     boolean hasRoom() {
         return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX && slowAnswers.hasRoom();
+    }
+
+    /** The same for a withdrawal, and for the messages that it waits behind. */
+    boolean hasRoomForWithdrawal() {
+        return waiting.isEmpty() && !isSearching && unanswered.size() + slowAnswers.count() < UNANSWERED_MAX_FOR_WITHDRAWAL;
     }
 
     /** Whether every message that was added has its response. */
@@ -142,7 +151,13 @@ final class Requests {
 
     /** Whether the exchange counts the restarts of the sequence numbers differently from this connection. */
     boolean awaitsRestart() {
-        return RequestNumber.numbering(answeredNumber) != session.numbering();
+        return RequestNumber.numbering(Math.max(answeredNumber, markedNumber)) != session.numbering();
+    }
+
+    /** The exchange has consumed a {@link #mark}. Its report may wait behind many missed ones, and requests must not. */
+    void onMarked(final long number) {
+        markedNumber = Math.max(markedNumber, number);
+        sendWaiting();
     }
 
     /** The same up to the MsgSeqNum of another message, unless a request still has to be sent. */
@@ -355,8 +370,9 @@ final class Requests {
     private void quote(final Message message) throws FieldNotFound {
         References.check(message);
         final int quoteSetId = RequestFields.quoteSetId(message);
-        final RequestFields.Protection protection = RequestFields.protection(message);
+        final Protections.Limits protection = RequestFields.protection(message);
         if (protection != null) {
+            publisher.requireSupported(protection);
             onSent(publisher.resetProtection(remember(message, 0, null), quoteSetId, protection));
         } else {
             final QuoteForm form = fields.quotes(message);
@@ -367,7 +383,7 @@ final class Requests {
     /** Withdraws the quotes of this session, with as few requests as can hold them. */
     private void cancelQuotes(final Message message) throws FieldNotFound {
         final Set<Integer> wanted = fields.quotedInstruments(message);
-        search(message, orders.findQuotes(session.sessionId()), open -> {
+        search(message, orders.findQuotes(session.sessionId(), wanted.size() == 1 ? wanted.iterator().next() : 0), open -> {
             final List<List<OpenOrder>> parts = open.stream()
                 .filter(side -> wanted.isEmpty() || wanted.contains(side.instrumentId()))
                 .collect(Collectors.groupingBy(OpenOrder::quoteSetId)).values().stream()

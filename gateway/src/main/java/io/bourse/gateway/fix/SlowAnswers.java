@@ -43,6 +43,10 @@ final class SlowAnswers {
         return waiting.isEmpty();
     }
 
+    int count() {
+        return waiting.size();
+    }
+
     boolean hasRoom() {
         return waiting.size() < WAITING_MAX;
     }

@@ -45,6 +45,7 @@ record StandardFields(Set<Integer> honoured, Set<Integer> descriptive) {
         Map.entry(MsgType.MASS_QUOTE, SECURITY.honouring(40, 55, 117, 132, 133, 134, 135, 293, 294, 295, 296, 302, 537)
             .describedBy(15, 60, 131, 299, 301, 304, 305, 307, 309, 311, 631, 893)),
         Map.entry(MsgType.QUOTE_CANCEL, SECURITY.honouring(55, 117, 295, 298).describedBy(711)),
+        Map.entry(MsgType.QUOTE_STATUS_REQUEST, ANY.honouring(649).describedBy(55)),
         Map.entry(FuturesMessages.MARGIN_CHANGE_REQUEST, ANY.honouring(11, 55)),
         Map.entry(MsgType.MARKET_DATA_REQUEST, SECURITY.honouring(55, 146, 262, 263, 264, 265, 266, 267, 269).describedBy(711)),
         Map.entry(MsgType.SECURITY_LIST_REQUEST, ANY.honouring(55, 167, 263, 320, 559)),

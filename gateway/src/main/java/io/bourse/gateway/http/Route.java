@@ -3,6 +3,7 @@ package io.bourse.gateway.http;
 import io.bourse.gateway.identity.Access;
 import io.bourse.gateway.limits.Work;
 import io.bourse.gateway.request.Field;
+import io.bourse.wire.Withdrawals;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,12 +87,11 @@ public record Route(
         return access == Access.TRADE && (path.startsWith("/api/v1/order") || path.startsWith("/api/v1/quotes"));
     }
 
-    /** The budget that calls count against. */
-    Work work() {
+    /** The budget that a call with this body counts against. */
+    Work work(final byte[] requestBody) {
         return switch (access) {
             case PUBLIC -> path.endsWith("/ready") ? Work.PROBE : Work.PUBLIC;
-            case TRADE -> "DELETE".equals(method) || path.endsWith("/cancel") || path.endsWith("/countdown") ?
-                Work.CANCEL : Work.ORDER;
+            case TRADE -> Withdrawals.includesHttp(method, path, requestBody) ? Work.CANCEL : Work.ORDER;
             case READ, WITHDRAW, LOGIN -> Work.ACCOUNT;
             case INSPECT, CUSTODY, VERIFY, OPERATE, INDEX -> Work.OPERATOR;
         };

@@ -103,10 +103,11 @@ public final class Router {
             if (route == null) {
                 return CompletableFuture.completedFuture(withoutRoute(request, candidates, page != null));
             }
-            final long usedWeight = limits.weights().use(route.work(), request.network(), route.weight());
+            final Work work = route.work(request.body());
+            final long usedWeight = limits.weights().use(work, request.network(), route.weight());
             final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.ANSWER_DEADLINE_MS));
             final Supplier<HttpAnswer> handling = () -> deadline.during(() -> answer(request, route, pathValues));
-            return workers.submit(route.work(), request.network(),
+            return workers.submit(work, request.network(),
                     () -> route.changesOrders() ? authenticator.inOneTrip(handling) : handling.get())
                 .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
                 .handle((answer, ex) -> ex == null ? answer : failed(RequestErrors.of(ex, deadline), ex, route))
@@ -139,7 +140,7 @@ public final class Router {
         RequestDeadline.current().require(deadlineNs);
         final HttpCall call =
             new HttpCall(request, parameters, authenticator.subAccount(principal, parameters.text(Route.SUB_ACCOUNT.name())));
-        if (route.work() != Work.ORDER) {
+        if (route.work(request.body()) != Work.ORDER) {
             return route.handler().handle(call);
         }
         return limits.counting(principal, parameters.orderCount(), () -> {

@@ -4,6 +4,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Limits the rate of requests per second. Bursts of as many requests are allowed. Used by one thread. */
 public final class RequestBudget {
+    /** Withdrawals reduce risk, so they have a budget of their own, which is this many times as large. */
+    public static final int WITHDRAWAL_FACTOR = 2;
+
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final long costNs;
@@ -29,5 +32,15 @@ public final class RequestBudget {
         }
         fullNs = nowNs + nextNs;
         return 0;
+    }
+
+    /** Takes a request whether or not there is room for it. */
+    public void charge(final long nowNs, final int weight) {
+        fullNs = nowNs + Math.max(fullNs - nowNs, 0) + Math.min(weight * costNs, SECOND_NS);
+    }
+
+    /** The ns until there is room for one request; 0 or less if there is room now. */
+    public long waitNs(final long nowNs) {
+        return fullNs - nowNs + costNs - SECOND_NS;
     }
 }

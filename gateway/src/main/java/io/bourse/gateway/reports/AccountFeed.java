@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The new reports of one account, which one {@link OrderTracker} completes for all its listeners. Reports do not wait for
- * {@link #load}, so until then those of older orders are not exact. Listeners are called with the lock of the feed.
+ * {@link #load}, which only the sums and the events without a description need. Listeners are called with the lock of the feed.
  */
 public final class AccountFeed {
     /** With more changes of orders than these while the open orders are read, the attempt fails. */
@@ -33,6 +33,7 @@ public final class AccountFeed {
     private final ClusterRequests cluster;
     private OrderTracker tracker = newTracker();
     private CompletableFuture<Void> loading;
+    private CompletableFuture<Void> severalPages = new CompletableFuture<>();
 
     /** The changes since the open orders were asked for; null unless they are being read. */
     private List<OrderReport> early;
@@ -48,11 +49,22 @@ public final class AccountFeed {
         if (loading == null || loading.isCompletedExceptionally()) {
             final List<OrderReport> changes = new ArrayList<>();
             final List<OrderPage> pages = new ArrayList<>();
+            final CompletableFuture<Void> several = new CompletableFuture<>();
+            severalPages = several;
             early = changes;
-            loading = OpenOrders.read(cluster, accountId, 0, 0, pages::add).thenRun(() -> onLoaded(pages, changes))
-                .whenComplete((nothing, failure) -> stopCollecting(changes));
+            loading = OpenOrders.read(cluster, accountId, 0, 0, page -> {
+                if (page.more()) {
+                    several.complete(null);
+                }
+                return pages.add(page);
+            }).thenRun(() -> onLoaded(pages, changes)).whenComplete((nothing, failure) -> stopCollecting(changes));
         }
         return loading;
+    }
+
+    /** Like {@link #load}, but it completes early if the orders do not fit one response, so it never takes longer than that. */
+    public synchronized CompletableFuture<Void> loadIfFew() {
+        return load().acceptEither(severalPages, nothing -> { });
     }
 
     /** The open orders. */

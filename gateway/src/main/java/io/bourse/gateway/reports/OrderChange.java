@@ -12,8 +12,8 @@ public sealed interface OrderChange {
 
     /** It has traded. */
     record Fill(
-        long tradeId, long priceTicks, long lots, long quoteAmount, long fee, int feeAssetId, long remainingLots, boolean isMaker)
-        implements OrderChange {
+        long tradeId, long priceTicks, long lots, long quoteAmount, long fee, int feeAssetId, long remainingLots, boolean isMaker,
+        boolean triggersProtection) implements OrderChange {
     }
 
     /** It has met an order of its own trade group, and has lost some lots instead of trading. */

@@ -16,6 +16,11 @@ public record OrderReport(Stamp stamp, OrderChange change, OrderState before, Or
             stamp, change, before, after, change instanceof OrderChange.Fill && after.status() == OrderStatus.FILLED);
     }
 
+    /** Whether it is a fill that has reached a limit of its quote set. */
+    public boolean triggersProtection() {
+        return change instanceof final OrderChange.Fill fill && fill.triggersProtection();
+    }
+
     /** Whether the states are those of the report's time, and neither later nor implied ones. */
     public boolean isExact() {
         return change instanceof OrderChange.Accepted || before.precedes(stamp.number());

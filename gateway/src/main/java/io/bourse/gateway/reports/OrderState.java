@@ -209,6 +209,10 @@ public final class OrderState {
         return !isImplied && newestReport < report;
     }
 
+    boolean includes(final long report) {
+        return newestReport >= report;
+    }
+
     /** Whether this state is complete, and includes a report that another state of the same order lacks. */
     public boolean isNewerThan(final OrderState other) {
         return !isImplied && newestReport > other.newestReport;
@@ -222,6 +226,17 @@ public final class OrderState {
     /** The order as it was entered or looked up. Its price, quantities and client order id may have changed since. */
     public OpenOrder entry() {
         return entry;
+    }
+
+    /** The order as a query of the engine would show it now. */
+    OpenOrder asOpenOrder() {
+        final NewOrder first = terms();
+        final NewOrder now = new NewOrder(type(), first.timeInForce(), priceTicks, quantityLots, first.quoteAmount(),
+            first.stopPriceTicks(), first.trailingDeltaBasisPoints(), first.displayLots(), first.expireTimeNs(),
+            first.selfTradePrevention(), first.sessionId(), first.cancelOnDisconnect(), clientOrderId, first.entry(),
+            first.labels(), first.flags());
+        return new OpenOrder(orderId(), instrumentId(), side(), now, executedLots, executedQuote, preventedLots, remainingLots(),
+            entry.timestampNs(), entry.orderListId(), isPending, isWorking, entry.quoteSetId(), updatedNs);
     }
 
     /** The terms of its {@link #entry}. */

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Follows the open orders of one account through its reports, and passes each report on with the whole order. An event alone
- * cannot provide that: a trade, for example, has neither the client order id nor the executed quantity. It is not thread-safe.
+ * Follows the open orders of one account through its reports. It completes the reports whose events have no description, and
+ * keeps what no description has, such as the time of a trigger. It is not thread-safe.
  *
  * <p>Only the end of its command shows that an order by amount is filled. The tracker therefore holds the newest match of such an
  * order, and the reports behind it, until it knows.
@@ -151,16 +151,25 @@ public final class OrderTracker {
     }
 
     private OrderReport apply(final OrderReport parsed) {
-        final OrderState known = parsed.isExact() ? null : open.get(parsed.order().orderId());
-        // The report of an end has the executed quantity, which earlier reports cannot imply.
-        final boolean tellsMore = known == null || known.isImplied() && parsed.change() instanceof OrderChange.Closed;
-        final OrderReport report = tellsMore ? parsed : OrderReport.of(parsed.stamp(), parsed.change(), known);
+        final OrderState known = open.get(parsed.order().orderId());
+        final OrderReport report = tellsMore(known, parsed) ? OrderReport.of(parsed.stamp(), parsed.change(), known) : parsed;
         if (report.order().hasEnded()) {
             remove(report.order().orderId());
         } else {
             put(report.order());
         }
         return report;
+    }
+
+    private static boolean tellsMore(final OrderState known, final OrderReport parsed) {
+        if (known == null || parsed.change() instanceof OrderChange.Accepted) {
+            return false;
+        }
+        if (parsed.isExact()) {
+            return known.precedes(parsed.stamp().number());
+        }
+        // The report of an end has the executed quantity, which earlier reports cannot imply.
+        return !known.isImplied() || !(parsed.change() instanceof OrderChange.Closed);
     }
 
     private void put(final OrderState order) {

@@ -7,6 +7,8 @@ import io.bourse.gateway.session.ReportAdapter;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.gateway.session.ReportTail;
 import io.bourse.schema.CloseReason;
+import io.bourse.schema.OrderDescriptionDecoder;
+import io.bourse.schema.OrderStage;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.ResultCode;
@@ -23,15 +25,17 @@ import io.bourse.trading.OrderTriggeredDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.wire.LabelFields;
+import io.bourse.wire.OrderDescriptions;
 import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
+import io.bourse.wire.PackedAscii;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Map;
 
 /**
- * Reads the numbered reports from the frames that {@link ReportAdapter} writes for new and replayed events alike. The order in a
- * report is only implied until an {@link OrderTracker} completes it. It is used by one thread.
+ * Reads the numbered reports from the frames that {@link ReportAdapter} writes for new and replayed events alike. A report has
+ * its whole order, unless its event has no description. The order is then only implied. A parser is used by one thread.
  */
 public final class ReportParser {
     private static final int BEGIN = Frame.BODY;
@@ -39,6 +43,7 @@ public final class ReportParser {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final byte[] bytes = new byte[Frame.MAX_LENGTH];
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
+    private final OrderDescriptions descriptions = new OrderDescriptions();
     private ReportTail tail;
 
     /** Returns the next report of a reader, or null if there is none now. */
@@ -79,28 +84,28 @@ public final class ReportParser {
 
     private Report of(final FillDecoder it) {
         final OrderChange fill = new OrderChange.Fill(it.tradeId(), it.price(), it.quantity(), it.quoteAmount(), it.fee(),
-            it.feeAssetId(), it.remaining(), it.isMaker() == 1);
-        return OrderReport.of(stamp(it.report(), it.timeNs()), fill,
+            it.feeAssetId(), it.remaining(), it.isMaker() == 1, it.triggersProtection() == 1);
+        return change(stamp(it.report(), it.timeNs()), fill,
             OrderState.implied(it.orderId(), it.instrumentId(), Side.get(it.sideRaw()), "", it.quantity() + it.remaining()));
     }
 
     private Report of(final MatchPreventedDecoder it) {
         final OrderChange prevented = new OrderChange.Prevented(
             tail.preventedMatchId(), tail.preventionMode(), it.price(), it.prevented(), it.remaining(), it.isMaker() == 1);
-        return OrderReport.of(stamp(it.report(), it.timeNs()), prevented,
+        return change(stamp(it.report(), it.timeNs()), prevented,
             OrderState.implied(it.orderId(), it.instrumentId(), Side.get(it.sideRaw()), "", it.prevented() + it.remaining()));
     }
 
     private Report of(final OrderAmendedDecoder it) {
         final String name = tail.clientOrderId(it.clientOrderId());
-        return OrderReport.of(stamp(it.report(), it.timeNs()),
+        return change(stamp(it.report(), it.timeNs()),
             new OrderChange.Amended(name, it.price(), it.quantity(), it.executed(), it.remaining(), it.keepsPriority() == 1),
             OrderState.implied(it.orderId(), it.instrumentId(), Side.get(it.sideRaw()), name, it.quantity()));
     }
 
     private Report of(final OrderTriggeredDecoder it) {
         final String name = tail.clientOrderId(it.clientOrderId());
-        return OrderReport.of(stamp(it.report(), it.timeNs()), new OrderChange.Triggered(name, it.stopPrice(), it.lastPrice()),
+        return change(stamp(it.report(), it.timeNs()), new OrderChange.Triggered(name, it.stopPrice(), it.lastPrice()),
             OrderState.implied(it.orderId(), it.instrumentId(), Side.get(it.sideRaw()), name, 0));
     }
 
@@ -110,7 +115,7 @@ public final class ReportParser {
         final OrderStatus expiry =
             reason == CloseReason.SELF_TRADE_PREVENTION ? OrderStatus.EXPIRED_IN_MATCH : OrderStatus.EXPIRED;
         final OrderStatus status = it.status() == io.bourse.trading.OrderStatus.CANCELLED ? OrderStatus.CANCELLED : expiry;
-        return OrderReport.of(stamp(it.report(), it.timeNs()),
+        return change(stamp(it.report(), it.timeNs()),
             new OrderChange.Closed(name, status, reason, it.price(), it.executed(), it.remaining()),
             OrderState.implied(it.orderId(), it.instrumentId(), Side.get(it.sideRaw()), name, it.executed() + it.remaining()));
     }
@@ -123,6 +128,29 @@ public final class ReportParser {
     private Report of(final QuoteRejectedDecoder it) {
         return new Report.QuoteRejected(stamp(it.report(), it.timeNs()), it.quoteSetId(), it.instrumentId(),
             Side.get(it.sideRaw()), ResultCode.get(it.code()));
+    }
+
+    private Report change(final Report.Stamp stamp, final OrderChange change, final OrderState implied) {
+        final OrderDescriptionDecoder description = tail.description(descriptions);
+        if (description == null) {
+            return OrderReport.of(stamp, change, implied);
+        }
+        return OrderReport.of(stamp, change, OrderState.of(before(change, implied, description), stamp.number() - 1));
+    }
+
+    /** Takes a change back from a description. Nothing shows the price and quantity before an amend, so they stay. */
+    private static OpenOrder before(final OrderChange change, final OrderState implied, final OrderDescriptionDecoder it) {
+        final String name = PackedAscii.unpack(it.isRenamed() == 1 ? it.formerClientOrderId() : it.clientOrderId());
+        final NewOrder terms = new NewOrder(it.orderType(), it.timeInForce(), it.priceTicks(), it.quantityLots(),
+            it.quoteAmount(), it.stopPriceTicks(), it.trailingDeltaBasisPoints(), it.displayLots(), it.expireTimeNs(),
+            it.selfTradePrevention(), it.sessionId(), it.cancelOnDisconnect() == 1, name, NewOrder.Entry.NONE,
+            OrderLabel.read(label -> it.labels(label.ordinal())), OrderFlag.of(it.labels(OrderFlag.SLOT)));
+        final long executedLots = it.executedLots() - (change instanceof final OrderChange.Fill fill ? fill.lots() : 0);
+        final long executedQuote = it.executedQuote() - (change instanceof final OrderChange.Fill fill ? fill.quoteAmount() : 0);
+        final long preventedLots = it.preventedLots() - (change instanceof final OrderChange.Prevented match ? match.lots() : 0);
+        return new OpenOrder(implied.orderId(), implied.instrumentId(), implied.side(), terms, executedLots, executedQuote,
+            preventedLots, Math.max(0, it.quantityLots() - executedLots - preventedLots), it.timestampNs(), it.orderListId(),
+            it.stage() == OrderStage.PENDING, it.stage() == OrderStage.WORKING, it.quoteSetId(), it.timestampNs());
     }
 
     private Report.Stamp stamp(final long number, final long timeNs) {

@@ -47,6 +47,10 @@ public interface ClientConnection {
     default void onNotSent(final long request) {
     }
 
+    /** The exchange has consumed a number of {@link ClientSessions#skipWhileConnected}. */
+    default void onSkipped(final long request) {
+    }
+
     /** The frame of an indication for a subscribed instrument. It must not be changed. */
     default void onAuctionIndication(final byte[] frame) {
     }

@@ -34,8 +34,13 @@ import java.util.function.Consumer;
  * snapshot in the event stream. Runs on the cluster agent's thread, except where noted.
  */
 final class MarketFeed implements MarketLoader {
-    /** The update after which a subscription begins, and the book at that point; null if the subscriber has it. */
-    record Start(long updateId, BookSnapshot snapshot) {
+    /**
+     * The update after which a subscription begins.
+     *
+     * @param snapshot        the book at that point; null if the subscriber has it
+     * @param currentUpdateId the newest update of the book
+     */
+    record Start(long updateId, BookSnapshot snapshot, long currentUpdateId) {
     }
 
     private record Request(int instrumentId, BookDepth depth, long nextUpdateId, Consumer<Start> answer) {
@@ -127,10 +132,10 @@ final class MarketFeed implements MarketLoader {
 
     private Start start(final Request request, final PublicBook book, final long nowNs) {
         if (request.nextUpdateId > 0 && request.nextUpdateId <= book.updateId + 1) {
-            return new Start(request.nextUpdateId - 1, null);
+            return new Start(request.nextUpdateId - 1, null, book.updateId);
         }
         final BookSnapshot snapshot = snapshots.of(book, request.depth, nowNs);
-        return new Start(snapshot.updateId, snapshot);
+        return new Start(snapshot.updateId, snapshot, book.updateId);
     }
 
     @Override

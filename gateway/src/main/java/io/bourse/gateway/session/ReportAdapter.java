@@ -7,6 +7,7 @@ import io.bourse.gateway.core.ReportListener;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
+import io.bourse.schema.OrderDescriptionDecoder;
 import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.Packed4Decoder;
@@ -30,6 +31,7 @@ import io.bourse.wire.EventFrame;
 import io.bourse.wire.LabelFields;
 import io.bourse.wire.LabelTail;
 import io.bourse.wire.OffBookFill;
+import io.bourse.wire.OrderDescriptions;
 import io.bourse.wire.OrderLabel;
 import org.agrona.DirectBuffer;
 
@@ -57,7 +59,9 @@ public final class ReportAdapter implements ReportListener {
     private final Frame frame = new Frame();
     private final ReportDecoder decoder;
     private final Listener listener;
-    private long eventSequence;
+    private final OrderDescriptions descriptions = new OrderDescriptions();
+    private DirectBuffer eventBuffer;
+    private int eventOffset;
 
     /** Creates an adapter that passes the wanted reports to a listener. */
     public ReportAdapter(final Listener listener) {
@@ -68,18 +72,43 @@ public final class ReportAdapter implements ReportListener {
 
     /** Takes any event of the stream. */
     public void onEvent(final DirectBuffer buffer, final int offset) {
-        eventSequence = EventFrame.eventSequence(buffer, offset);
+        eventBuffer = buffer;
+        eventOffset = offset;
         decoder.onEvent(buffer, offset);
     }
 
     private void append(final long accountId, final long number, final Packed4Decoder clientOrderId) {
-        final int tailLength = ReportTail.write(frame, eventSequence, clientOrderId);
+        final int tailLength = ReportTail.append(frame, beginTail(description()), clientOrderId);
         listener.onReport(accountId, number, frame, tailLength);
     }
 
-    private void append(final long accountId, final long number) {
-        final int tailLength = ReportTail.write(frame, eventSequence);
+    private void append(final long accountId, final long number, final int description) {
+        final int tailLength = beginTail(description);
         listener.onReport(accountId, number, frame, tailLength);
+    }
+
+    private int beginTail(final int description) {
+        return ReportTail.write(frame, EventFrame.eventSequence(eventBuffer, eventOffset), eventBuffer, description);
+    }
+
+    private int description() {
+        return OrderDescriptions.first(eventBuffer, eventOffset);
+    }
+
+    private int description(final Party party) {
+        final int ofMaker = description();
+        return party.isMaker() || ofMaker == OrderDescriptions.NONE ? ofMaker : OrderDescriptions.end(eventBuffer, ofMaker);
+    }
+
+    private void appendFill(final long accountId, final long number, final int description) {
+        if (description == OrderDescriptions.NONE) {
+            fill.clientOrderId(0).quoteSetId(0).triggersProtection(flag(false));
+        } else {
+            final OrderDescriptionDecoder order = descriptions.read(eventBuffer, description);
+            fill.clientOrderId(OrderNumber.decode(order.clientOrderId())).quoteSetId(order.quoteSetId())
+                .triggersProtection(order.triggersProtection());
+        }
+        append(accountId, number, description);
     }
 
     @Override
@@ -128,7 +157,7 @@ public final class ReportAdapter implements ReportListener {
             .instrumentId(event.instrumentId())
             .side(Side.get(party.side().value()))
             .isMaker(flag(party.isMaker()));
-        append(party.accountId(), party.reportNumber());
+        appendFill(party.accountId(), party.reportNumber(), description(party));
     }
 
     @Override
@@ -147,7 +176,7 @@ public final class ReportAdapter implements ReportListener {
             .instrumentId(event.instrumentId())
             .side(Side.get(event.sideRaw()))
             .isMaker(flag(false));
-        append(event.accountId(), event.reportNumber());
+        appendFill(event.accountId(), event.reportNumber(), description());
     }
 
     @Override
@@ -162,7 +191,7 @@ public final class ReportAdapter implements ReportListener {
             .instrumentId(event.instrumentId())
             .side(Side.get(party.side().value()))
             .isMaker(flag(party.isMaker()));
-        final int tailLength = ReportTail.write(frame, eventSequence, event);
+        final int tailLength = ReportTail.append(frame, beginTail(description(party)), event);
         listener.onReport(party.accountId(), party.reportNumber(), frame, tailLength);
     }
 
@@ -223,7 +252,7 @@ public final class ReportAdapter implements ReportListener {
             .instrumentId(event.instrumentId())
             .code(event.reasonRaw())
             .side(Side.get(event.sideRaw()));
-        append(event.accountId(), event.reportNumber());
+        append(event.accountId(), event.reportNumber(), OrderDescriptions.NONE);
     }
 
     @Override

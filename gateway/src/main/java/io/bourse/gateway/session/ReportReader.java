@@ -63,11 +63,6 @@ public final class ReportReader implements AutoCloseable {
         return replayed.end().oldestNumber();
     }
 
-    /** The oldest report that can be read without the recordings; one above the newest if there is none. */
-    public long oldestInMemory() {
-        return log.oldestNumber(accountId);
-    }
-
     @Override
     public void close() {
         if (replay != null) {
@@ -87,7 +82,7 @@ public final class ReportReader implements AutoCloseable {
             failure = SessionCode.TOO_SLOW;
         } else {
             final ReportReplay.Range range =
-                new ReportReplay.Range(accountId, cursor.nextNumber, oldestInMemory() - 1, recordings.newestEvent());
+                new ReportReplay.Range(accountId, cursor.nextNumber, log.oldestNumber(accountId) - 1, recordings.newestEvent());
             replayed = new ReplayQueue(log, range, wake);
             replay = new ReportReplay(recordings, range, replayed);
             failure = recordings.start(accountId, replay) ? null : SessionCode.BUSY;

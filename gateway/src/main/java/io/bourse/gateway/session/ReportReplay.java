@@ -19,10 +19,6 @@ public final class ReportReplay implements ReportAdapter.Listener {
 
     /** Takes the reports on the thread of the replay. */
     public interface Receiver {
-        /** The search has passed a report before the range. */
-        default void onEarlier(final Frame frame, final int tailLength) {
-        }
-
         /** Whether it can take the next report now. */
         boolean hasRoom();
 
@@ -99,8 +95,6 @@ public final class ReportReplay implements ReportAdapter.Listener {
         isFarEnough |= number <= nextNumber;
         if (number > nextNumber) {
             laterNumber = number;
-        } else if (number < range.firstNumber) {
-            receiver.onEarlier(frame, tailLength);
         } else if (number == nextNumber) {
             deliver(frame, tailLength);
         }

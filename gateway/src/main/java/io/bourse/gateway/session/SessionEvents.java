@@ -12,6 +12,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OpenSessionDecoder;
 import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.SkipWhileConnectedDecoder;
 import io.bourse.trading.InstrumentState;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
@@ -67,9 +68,20 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
         } else if (templateId == MarkSetDecoder.TEMPLATE_ID) {
             final Mark mark = Mark.of(new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header));
             sessions.all().forEach(session -> session.onMark(mark));
-        } else if (templateId == CommandResultDecoder.TEMPLATE_ID &&
-            result.wrapAndApplyHeader(buffer, offset, header).commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID) {
-            onSessionOpened(result);
+        } else if (templateId == CommandResultDecoder.TEMPLATE_ID) {
+            onResult(result.wrapAndApplyHeader(buffer, offset, header));
+        }
+    }
+
+    private void onResult(final CommandResultDecoder event) {
+        if (event.commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID) {
+            onSessionOpened(event);
+        } else if (event.commandTemplateId() == SkipWhileConnectedDecoder.TEMPLATE_ID && event.reportNumber() != 0) {
+            for (final ClientConnection session : sessions.of(event.accountId())) {
+                if (session.sessionId() == event.clientSessionId()) {
+                    session.onSkipped(event.correlationId());
+                }
+            }
         }
     }
 

@@ -15,7 +15,8 @@ final class SharedSnapshots {
     private record Shared(BookSnapshot snapshot, long expiryNs, long logPosition) {
     }
 
-    private static final long SHARED_NS_MIN = TimeUnit.SECONDS.toNanos(1);
+    /** A smaller snapshot costs little, so each subscriber gets the newest one. */
+    private static final int SHARED_ENTRIES_MIN = 10_000;
     private static final long SHARED_NS_PER_ENTRY = TimeUnit.MICROSECONDS.toNanos(50);
 
     private final Int2ObjectHashMap<Map<BookDepth, Shared>> byInstrument = new Int2ObjectHashMap<>();
@@ -31,7 +32,7 @@ final class SharedSnapshots {
             byInstrument.computeIfAbsent(book.instrumentId, _ -> new EnumMap<>(BookDepth.class));
         if (!isUsable(byDepth.get(depth), book, nowNs)) {
             final BookSnapshot snapshot = new BookSnapshot(book, depth, publisher);
-            final long sharedNs = Math.max(SHARED_NS_MIN, snapshot.entryCount * SHARED_NS_PER_ENTRY);
+            final long sharedNs = snapshot.entryCount < SHARED_ENTRIES_MIN ? 0 : snapshot.entryCount * SHARED_NS_PER_ENTRY;
             byDepth.put(depth, new Shared(snapshot, nowNs + sharedNs, updates.endPosition()));
         }
         return byDepth.get(depth).snapshot;
@@ -48,6 +49,6 @@ final class SharedSnapshots {
         if (shared.snapshot.updateId == book.updateId) {
             return true;
         }
-        return nowNs - shared.expiryNs <= 0 && updates.isRecent(shared.logPosition);
+        return nowNs - shared.expiryNs < 0 && updates.isRecent(shared.logPosition);
     }
 }

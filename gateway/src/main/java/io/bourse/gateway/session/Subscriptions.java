@@ -23,6 +23,9 @@ public final class Subscriptions {
         /** Takes the first bytes of {@link #frame}. */
         void write(int length);
 
+        /** A subscription has been sent every update that existed when it began. */
+        void onCurrent(int instrumentId, long updateId);
+
         /** A subscription has ended, because the gateway has no room to make its snapshot. */
         void onBusy(int instrumentId);
     }
@@ -36,6 +39,10 @@ public final class Subscriptions {
         /** Null while the subscription waits for its start. */
         private ReportLog.Cursor updates;
         private ReportLog.Cursor trades;
+        /** The last complete update that was sent. */
+        private long updateId;
+        /** The update with which it has caught up; {@link Long#MAX_VALUE} once that was said. */
+        private long currentUpdateId;
     }
 
     /** Subscriptions that wait for their start. */
@@ -120,6 +127,8 @@ public final class Subscriptions {
         waitingCount--;
         subscription.snapshot = start.snapshot() == null ? null : start.snapshot().reader();
         subscription.updates = new ReportLog.Cursor(subscription.instrumentId, MarketFeed.numberAfter(start.updateId()));
+        subscription.updateId = start.updateId();
+        subscription.currentUpdateId = start.currentUpdateId();
         connection.wake();
     }
 
@@ -150,6 +159,10 @@ public final class Subscriptions {
 
     private void sendUpdates(final Subscription subscription) {
         while (output.hasRoom()) {
+            if (subscription.updateId >= subscription.currentUpdateId) {
+                subscription.currentUpdateId = Long.MAX_VALUE;
+                output.onCurrent(subscription.instrumentId, subscription.updateId);
+            }
             final int length = feed.updates.read(subscription.updates, output.frame().bytes());
             if (length == ReportLog.GONE) {
                 start(subscription, 0);
@@ -164,6 +177,7 @@ public final class Subscriptions {
                 case BookChangeDecoder.TEMPLATE_ID -> subscription.depth == BookDepth.LEVELS;
                 default -> {
                     best.wrapAndApplyHeader(output.frame().buffer(), Frame.BODY, header);
+                    subscription.updateId = best.updateId();
                     subscription.updates.nextNumber = MarketFeed.numberAfter(best.updateId());
                     yield subscription.depth != BookDepth.BEST || best.isChanged() == 1;
                 }

@@ -1,6 +1,5 @@
 package io.bourse.gateway.v1;
 
-import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.gateway.reports.OrderTracker;
 import io.bourse.gateway.reports.Report;
 import io.bourse.gateway.reports.ReportParser;
@@ -11,7 +10,6 @@ import io.bourse.gateway.session.ReportReplay;
 import io.bourse.trading.SessionCode;
 import io.netty.channel.Channel;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends the reports of a {@link ReportReplay} to a reader that resumes the stream {@code user}. */
@@ -29,23 +27,15 @@ final class MissedMessages implements ReportReplay.Receiver {
     /** The write for which the next report waits; null for none. */
     private CompletableFuture<Void> written;
 
-    /** Takes the orders that are open now, because the replay may begin after they were entered. */
-    MissedMessages(
-        final UserMessages messages, final UserReader reader, final ReportReplay.Range range, final List<OrderPage> open) {
+    MissedMessages(final UserMessages messages, final UserReader reader, final ReportReplay.Range range) {
         this.messages = messages;
         this.reader = reader;
         this.range = range;
-        open.forEach(tracker::add);
     }
 
     /** Completes when the first report was found, and fails if it was not. */
     CompletableFuture<Void> begun() {
         return begun;
-    }
-
-    @Override
-    public void onEarlier(final Frame frame, final int tailLength) {
-        track(frame, tailLength);
     }
 
     @Override
@@ -57,7 +47,7 @@ final class MissedMessages implements ReportReplay.Receiver {
     public boolean onReport(final long number, final Frame frame, final int tailLength) {
         final Channel channel = reader.session().channel();
         begun.complete(null);
-        track(frame, tailLength);
+        tracker.onReport(parser.parse(frame.bytes(), frame.length(), tailLength));
         written = (number + 1) % REPORTS_PER_WAIT == 0 ? CompletableFuture.runAsync(channel::flush, channel.eventLoop()) : null;
         return number < range.lastNumber();
     }
@@ -77,13 +67,7 @@ final class MissedMessages implements ReportReplay.Receiver {
         }
     }
 
-    private void track(final Frame frame, final int tailLength) {
-        tracker.onReport(parser.parse(frame.bytes(), frame.length(), tailLength));
-    }
-
     private void send(final Report report) {
-        if (report.stamp().number() >= range.firstNumber()) {
-            messages.of(report).ifPresent(reader::send);
-        }
+        messages.of(report).forEach(reader::send);
     }
 }

@@ -4,6 +4,7 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OpenOrders;
@@ -12,9 +13,13 @@ import io.bourse.gateway.http.Answering;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.reports.OrderSnapshot;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestedOrder;
+import io.bourse.gateway.request.ServerCode;
+import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.session.ReportReader;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.OrderHistory;
 import io.bourse.schema.Side;
@@ -22,7 +27,7 @@ import io.bourse.schema.Side;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 import static io.bourse.gateway.http.Answering.many;
 import static io.bourse.gateway.http.Answering.one;
@@ -35,14 +40,18 @@ public final class OrdersResource {
     private static final String PATH = "/api/v1/orders";
     private static final int ORDERS = 500;
     private static final int ORDERS_MAX = 1_000;
+    private static final int REPORTS_WAIT_MS_MAX = 2_000;
 
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
+    private final ClientSessions sessions;
     private final History history;
     private final ReadYourWrites readYourWrites;
 
     public OrdersResource(
-        final ClusterRequests cluster, final Catalogue catalogue, final History history, final ReadYourWrites readYourWrites) {
+        final ClusterRequests cluster, final Catalogue catalogue, final History history, final ReadYourWrites readYourWrites,
+        final ClientSessions sessions) {
+        this.sessions = sessions;
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.history = history;
@@ -76,18 +85,43 @@ public final class OrdersResource {
         };
     }
 
-    /** Reads pages in order of id until the limit is reached. */
+    /** Orders may end while the pages are read. More are read then, because a short response means that no orders follow. */
     private HttpAnswer open(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
-        final List<OpenOrder> orders = new ArrayList<>();
-        final AtomicLong reportNumber = new AtomicLong(Long.MAX_VALUE);
-        OpenOrders.read(cluster, call.principal().accountId(), instrumentId, after, page -> {
-            orders.addAll(page.orders());
-            reportNumber.accumulateAndGet(page.reportNumber(), Math::min);
-            return orders.size() < limit;
-        }).join();
-        return HttpAnswer.ok(orders.stream().filter(order -> order.orderId() < before).limit(limit).map(order -> ShownOrder.of(
-            call.principal(), catalogue.requiredInstrument(order.instrumentId()), order)).toList())
-            .with("X-Report-Number", reportNumber.toString());
+        final long accountId = call.principal().accountId();
+        final List<OrderPage> pages = new ArrayList<>();
+        long lastReadId = after;
+        while (true) {
+            final int firstPage = pages.size();
+            final OrderPage last = OpenOrders.read(cluster, accountId, instrumentId, lastReadId, page -> {
+                pages.add(page);
+                return pages.stream().skip(firstPage).mapToInt(each -> each.orders().size()).sum() < limit;
+            }).join();
+            lastReadId = last.more() ? last.orders().getLast().orderId() : Long.MAX_VALUE;
+            final long endId = Math.min(before - 1, lastReadId);
+            final List<OpenOrder> orders = snapshot(accountId, pages).stream()
+                .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
+                .filter(order -> order.orderId() > after && order.orderId() <= endId).limit(limit).toList();
+            if (orders.size() == limit || lastReadId >= before - 1) {
+                return HttpAnswer.ok(orders.stream()
+                    .map(order -> ShownOrder.of(call.principal(), catalogue.requiredInstrument(order.instrumentId()), order))
+                    .toList()).with("X-Report-Number", Long.toString(last.reportNumber()));
+            }
+        }
+    }
+
+    private List<OpenOrder> snapshot(final long accountId, final List<OrderPage> pages) {
+        final OrderSnapshot snapshot = new OrderSnapshot(pages);
+        try (ReportReader reader = sessions.reports(accountId, snapshot.firstReport(), () -> { })) {
+            snapshot.catchUp(reader);
+            for (int waitedMs = 0; !snapshot.isComplete(reader); waitedMs++) {
+                if (waitedMs == REPORTS_WAIT_MS_MAX || reader.failure() != null) {
+                    throw ServerCode.BUSY.error("The gateway lacks the newest reports of the account. Try again.");
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+                snapshot.catchUp(reader);
+            }
+        }
+        return snapshot.orders();
     }
 
     private HttpAnswer all(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {

@@ -4,9 +4,7 @@ import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.client.cluster.ClusterRequests;
-import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.gateway.core.Catalogue;
-import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.ReportDecoder;
 import io.bourse.gateway.reports.AccountFeed;
 import io.bourse.gateway.reports.AccountFeeds;
@@ -22,7 +20,6 @@ import io.bourse.wire.EventFrame;
 import io.bourse.wire.RowEvents;
 import org.agrona.DirectBuffer;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,11 +80,13 @@ public final class PrivateStreams implements ClusterEventListener {
             .ifPresent(readers -> readers.send(ReportDecoder.UNNUMBERED, UserReader.update(ReportDecoder.UNNUMBERED, report)));
     }
 
-    /** The reader does not wait for the open orders. Until they are known, the fills of older ones lack their client order id. */
+    /** Under a leader of release 0.11, the fills of older orders lack their client order id until the open orders are known. */
     synchronized void subscribe(final long accountId, final UserReader reader) {
         final Readers readers = readersByAccountId.computeIfAbsent(accountId, Readers::new);
         readers.all.add(reader);
-        readers.feed.load();
+        if (!cluster.hasRulesOf012()) {
+            readers.feed.load();
+        }
     }
 
     /**
@@ -108,17 +107,13 @@ public final class PrivateStreams implements ClusterEventListener {
     }
 
     private CompletableFuture<Void> replay(final UserReader reader, final ReportReplay.Range range) {
-        final List<OrderPage> open = new ArrayList<>();
-        // Without the open orders, only some client order ids are missing.
-        return OpenOrders.read(cluster, range.accountId(), 0, 0, open::add).exceptionally(failure -> null).thenCompose(last -> {
-            final MissedMessages missed = new MissedMessages(messages, reader, range, open);
-            final ReportReplay replay = new ReportReplay(recordings, range, missed);
-            reader.whenEnded(replay::cancel);
-            if (!recordings.start(range.accountId(), replay)) {
-                throw ServerCode.BUSY.error("Earlier reports are being sent to another connection. Try again.");
-            }
-            return missed.begun();
-        });
+        final MissedMessages missed = new MissedMessages(messages, reader, range);
+        final ReportReplay replay = new ReportReplay(recordings, range, missed);
+        reader.whenEnded(replay::cancel);
+        if (!recordings.start(range.accountId(), replay)) {
+            throw ServerCode.BUSY.error("Earlier reports are being sent to another connection. Try again.");
+        }
+        return missed.begun();
     }
 
     synchronized void unsubscribe(final long accountId, final UserReader reader) {
@@ -149,7 +144,7 @@ public final class PrivateStreams implements ClusterEventListener {
 
         @Override
         public void onReport(final Report report) {
-            messages.of(report).ifPresent(update -> send(report.stamp().number(), update));
+            messages.of(report).forEach(update -> send(report.stamp().number(), update));
         }
 
         @Override

@@ -2,8 +2,10 @@ package io.bourse.gateway.v1;
 
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.Protections;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.ProtectionLimits;
 import io.bourse.gateway.core.QuoteForm;
 import io.bourse.gateway.core.QuoteForm.RejectedSide;
 import io.bourse.gateway.http.HttpCall;
@@ -18,7 +20,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import static io.bourse.gateway.http.Answering.many;
 import static io.bourse.gateway.http.Answering.one;
+import static io.bourse.gateway.identity.Access.READ;
 import static io.bourse.gateway.identity.Access.TRADE;
 import static io.bourse.gateway.request.RequestErrors.awaitOk;
 
@@ -26,10 +30,12 @@ import static io.bourse.gateway.request.RequestErrors.awaitOk;
 public final class QuoteResource {
     private static final int WINDOW_MS_MAX = 3_600_000;
 
+    private final ClusterRequests cluster;
     private final Catalogue catalogue;
     private final QuoteRequests requests;
 
     public QuoteResource(final ClusterRequests cluster, final Catalogue catalogue) {
+        this.cluster = cluster;
         this.catalogue = catalogue;
         requests = new QuoteRequests(cluster);
     }
@@ -42,7 +48,9 @@ public final class QuoteResource {
                 Field.decimal("bid_price"), Field.decimal("bid_quantity"), Field.decimal("ask_price"),
                 Field.decimal("ask_quantity"))).failing("Failed to Quote"),
             Route.post("/api/v1/quotes/protection", TRADE, one(Done.class, this::protect), quoteSet, Field.integer("window_ms"),
-                Field.integer("max_lots"), Field.integer("max_fills")));
+                Field.integer("max_lots"), Field.integer("max_fills"),
+                Field.integer("max_net_lots")),
+            Route.get("/api/v1/quotes/protection", READ, many(Protection.class, this::protections)));
     }
 
     private Quoted quote(final HttpCall call) {
@@ -67,13 +75,30 @@ public final class QuoteResource {
         final Parameters parameters = call.parameters();
         final long windowNs = TimeUnit.MILLISECONDS.toNanos(parameters.count("window_ms", 0, WINDOW_MS_MAX));
         final int maxFills = parameters.number("max_fills", 0) == 0 ? 0 : parameters.count("max_fills", 0, Integer.MAX_VALUE);
-        awaitOk(requests.resetProtection(
-            call.principal().accountId(), quoteSet(call), windowNs, parameters.number("max_lots", 0), maxFills));
+        final Protections.Limits limits =
+            new Protections.Limits(windowNs, parameters.number("max_lots", 0), maxFills, parameters.number("max_net_lots", 0));
+        ProtectionLimits.requireSupported(cluster, limits);
+        awaitOk(requests.resetProtection(call.principal().accountId(), quoteSet(call), limits));
         return new Done("Set Protection");
+    }
+
+    private List<Protection> protections(final HttpCall call) {
+        return requests.protections(call.principal().accountId()).join().quoteSets().stream().map(Protection::of).toList();
     }
 
     private static int quoteSet(final HttpCall call) {
         return call.parameters().count("quote_set", 1, Integer.MAX_VALUE);
+    }
+
+    record Protection(
+        int quoteSet, boolean isTriggered, long windowMs, long maxLots, int maxFills, long maxNetLots, long windowLots,
+        long windowFills, long windowNetLots) {
+
+        private static Protection of(final Protections.Status set) {
+            final Protections.Limits limits = set.limits();
+            return new Protection(set.quoteSetId(), set.isTriggered(), TimeUnit.NANOSECONDS.toMillis(limits.windowNs()),
+                limits.maxLots(), limits.maxFills(), limits.maxNetLots(), set.lots(), set.fills(), set.netLots());
+        }
     }
 
     record Quoted(String status, List<Rejected> rejected) {

@@ -4,6 +4,7 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.ReportDecoder;
 import io.bourse.gateway.reports.OrderChange;
 import io.bourse.gateway.reports.OrderReport;
 import io.bourse.gateway.reports.OrderState;
@@ -12,9 +13,11 @@ import io.bourse.gateway.request.Json;
 import io.bourse.gateway.websocket.Update;
 import io.bourse.schema.Side;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Formats the reports of an account as messages of the stream {@code user}. */
 final class UserMessages {
@@ -25,8 +28,16 @@ final class UserMessages {
     }
 
     /** The result is empty if the stream has no such message, or if the catalogue lacks its market or asset. */
-    Optional<Update> of(final Report report) {
-        return fields(report).map(fields -> UserReader.update(report.stamp().number(), fields));
+    List<Update> of(final Report report) {
+        return Stream.concat(fields(report).map(fields -> UserReader.update(report.stamp().number(), fields)).stream(),
+            protection(report).map(fields -> UserReader.update(ReportDecoder.UNNUMBERED, fields)).stream()).toList();
+    }
+
+    private static Optional<Map<String, Object>> protection(final Report report) {
+        if (report instanceof final OrderReport it && it.triggersProtection()) {
+            return Optional.of(message("protection", report, "quote_set", it.order().entry().quoteSetId()));
+        }
+        return Optional.empty();
     }
 
     private Optional<Map<String, Object>> fields(final Report report) {
@@ -106,6 +117,9 @@ final class UserMessages {
             "fee_asset", feeAsset.symbol(), "remaining_quantity", market.quantityText(fill.remainingLots()));
         if (!order.isImplied() || !order.clientOrderId().isEmpty()) {
             message.put("client_order_id", orNull(order.clientOrderId()));
+        }
+        if (order.entry().quoteSetId() != 0) {
+            message.put("quote_set", order.entry().quoteSetId());
         }
         return message;
     }

@@ -16,8 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The subscriptions to the user streams of the Binance API. Their messages contain all terms of an order, so a subscription
- * begins when the open orders are known. Their lists are read from PostgreSQL, for which only the message of a list's end waits.
+ * The subscriptions to the user streams of the Binance API. A subscription does not wait for the open orders of a large account.
+ * They are read beside it, for the sums of the futures stream and for their lists. Those are read from PostgreSQL, for which only
+ * the message of a list's end waits.
  */
 public final class AccountEvents {
     private static final int RETRY_MS = 1_000;
@@ -71,13 +72,36 @@ public final class AccountEvents {
     }
 
     private synchronized CompletableFuture<Void> load(final AccountReports reports) {
-        if (reports.loading == null || reports.hasMissedEvents) {
+        if (reports.beginning == null || reports.beginning.isCompletedExceptionally() || reports.hasMissedEvents) {
             reports.hasMissedEvents = false;
-            reports.loading = catalogue.whenRead()
+            reports.beginning = catalogue.whenRead()
                 .thenCompose(read -> Futures.account(cluster, catalogue, reports.accountId, false))
-                .thenCompose(account -> reports.feed.load().thenRun(() -> onLoaded(reports, account)));
+                .thenCompose(account -> begin(reports, account));
         }
-        return reports.loading;
+        return reports.beginning;
+    }
+
+    private CompletableFuture<Void> begin(final AccountReports reports, final FuturesAccount account) {
+        reports.onBegun(account);
+        loadOrders(reports);
+        return cluster.hasRulesOf012() ? reports.feed.loadIfFew() : reports.feed.load();
+    }
+
+    private void loadOrders(final AccountReports reports) {
+        reports.feed.load().whenComplete((nothing, failure) -> {
+            if (failure == null) {
+                onLoaded(reports);
+            } else {
+                retry(reports, () -> loadOrders(reports));
+            }
+        });
+    }
+
+    /** Tries again for as long as the account has readers. */
+    private void retry(final AccountReports reports, final Runnable attempt) {
+        if (reportsByAccountId.get(reports.accountId) == reports) {
+            new CompletableFuture<Void>().completeOnTimeout(null, RETRY_MS, TimeUnit.MILLISECONDS).thenRun(attempt);
+        }
     }
 
     private synchronized void release(final AccountReports reports, final AccountReader reader) {
@@ -89,14 +113,13 @@ public final class AccountEvents {
         }
     }
 
-    private void onLoaded(final AccountReports reports, final FuturesAccount account) {
-        final List<Long> listIds = reports.onLoaded(account);
+    private void onLoaded(final AccountReports reports) {
+        final List<Long> listIds = reports.onLoaded();
         if (!listIds.isEmpty()) {
             loadLists(reports, listIds, reports.feed.eventSequence());
         }
     }
 
-    /** Tries again for as long as the account has readers. */
     private void loadLists(final AccountReports reports, final List<Long> ids, final long eventSequence) {
         CompletableFuture.completedFuture(ids).thenCompose(wanted -> workers.submit(() -> {
             ReadYourWrites.await(storedOrders, eventSequence);
@@ -104,9 +127,8 @@ public final class AccountEvents {
         })).whenComplete((lists, failure) -> {
             if (failure == null) {
                 reports.onEarlierLists(lists);
-            } else if (reportsByAccountId.get(reports.accountId) == reports) {
-                new CompletableFuture<Void>().completeOnTimeout(null, RETRY_MS, TimeUnit.MILLISECONDS)
-                    .thenRun(() -> loadLists(reports, ids, eventSequence));
+            } else {
+                retry(reports, () -> loadLists(reports, ids, eventSequence));
             }
         });
     }

@@ -22,8 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** Formats the reports of one account for its readers of the Binance streams. The lock of the feed guards its state. */
 final class AccountReports implements AccountFeed.Listener {
@@ -35,11 +37,11 @@ final class AccountReports implements AccountFeed.Listener {
     volatile AccountFeed feed;
     volatile boolean hasMissedEvents;
 
-    /** Includes readers that wait until the open orders are known. */
+    /** Includes readers that wait for the beginning. */
     int userCount;
 
-    /** Completes when the open orders are known. */
-    CompletableFuture<Void> loading;
+    /** Completes when every report can be formatted. */
+    CompletableFuture<Void> beginning;
 
     private final Catalogue catalogue;
     private final RequestIds cancelIds;
@@ -48,10 +50,13 @@ final class AccountReports implements AccountFeed.Listener {
 
     /** The orders of lists whose end has not been published. */
     private final Set<Long> listedOrderIds = new HashSet<>();
+    /** Earlier lists with an order that has ended before the open orders were known. */
+    private final Set<Long> earlyListIds = new TreeSet<>();
     private final Map<Integer, Object> balances = new LinkedHashMap<>();
 
     /** When an order of a list has last ended. */
     private long lastEndMs;
+    private boolean knowsOrders;
 
     AccountReports(final long accountId, final Catalogue catalogue, final RequestIds cancelIds, final RequestIds modifyIds) {
         this.cancelIds = cancelIds;
@@ -60,13 +65,23 @@ final class AccountReports implements AccountFeed.Listener {
         futures = new FuturesReports(catalogue, modifyIds, event -> publish(Product.PERPETUAL, event));
     }
 
-    /** The feed knows the open orders. Returns the ids of their lists. */
-    List<Long> onLoaded(final FuturesAccount account) {
+    void onBegun(final FuturesAccount account) {
         synchronized (feed) {
-            futures.onLoaded(account);
+            futures.onBegun(account);
+        }
+    }
+
+    /** The feed knows the open orders. Returns the ids of the lists that were open before the first report. */
+    List<Long> onLoaded() {
+        synchronized (feed) {
+            knowsOrders = true;
+            futures.onOrdersKnown();
             final List<OrderState> listed = feed.orders().stream().filter(order -> order.entry().orderListId() != 0).toList();
             listed.forEach(order -> listedOrderIds.add(order.orderId()));
-            return listed.stream().map(order -> order.entry().orderListId()).distinct().toList();
+            final List<Long> ids = Stream.concat(earlyListIds.stream(), listed.stream().map(order -> order.entry().orderListId()))
+                .distinct().filter(id -> !lists.containsKey(id)).toList();
+            earlyListIds.clear();
+            return ids;
         }
     }
 
@@ -88,6 +103,7 @@ final class AccountReports implements AccountFeed.Listener {
         hasMissedEvents = true;
         lists.clear();
         listedOrderIds.clear();
+        knowsOrders = false;
         futures.onMissedEvents();
         readers.forEach(reader -> reader.session().onMissedEvents());
     }
@@ -95,15 +111,14 @@ final class AccountReports implements AccountFeed.Listener {
     @Override
     public void onReport(final Report report) {
         switch (report) {
-            // The other changes of orders had happened when the open orders were read.
-            case OrderReport it when it.isExact() -> onOrder(it);
+            case OrderReport it when it.isExact() || it.order().isImplied() && it.order().hasEnded() -> onOrder(it);
             case Report.ListAccepted it -> lists.putIfAbsent(it.listId(),
                 new AccountOrderList(it.listId(), it.instrumentId(), it.type(), it.clientListId()));
             case Report.Balance it -> onBalance(it);
             case Report.Position it -> futures.onEntry(it.entry(), it.totals());
             case Report.CommandEnd it -> publishBalances(it.stamp().timeMs());
             default -> {
-                // Binance has no message for the others.
+                // Binance has no message for the others. Other changes of orders had happened when the orders were read.
             }
         }
     }
@@ -135,6 +150,9 @@ final class AccountReports implements AccountFeed.Listener {
         if (order.hasEnded()) {
             listedOrderIds.remove(order.orderId());
             lastEndMs = report.stamp().timeMs();
+            if (!knowsOrders && !lists.containsKey(listId)) {
+                earlyListIds.add(listId);
+            }
             endUnlessOpen(listId);
         } else if (report.change() instanceof OrderChange.Accepted && lists.containsKey(listId)) {
             final AccountOrderList list = lists.get(listId);

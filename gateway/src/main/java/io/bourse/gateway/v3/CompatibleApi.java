@@ -18,6 +18,7 @@ import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.ServerCode;
 import io.bourse.gateway.users.Users.Scope;
+import io.bourse.wire.Withdrawals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -267,7 +268,11 @@ public final class CompatibleApi {
         if (endpoint == null || endpoint.scope == null) {
             return Work.PUBLIC;
         }
-        return endpoint.scope != Scope.TRADE ? Work.ACCOUNT : name.startsWith("DELETE ") ? Work.CANCEL : Work.ORDER;
+        if (endpoint.scope != Scope.TRADE) {
+            return Work.ACCOUNT;
+        }
+        final String[] methodAndPath = name.split(" ");
+        return Withdrawals.includesHttp(methodAndPath[0], methodAndPath[1], new byte[0]) ? Work.CANCEL : Work.ORDER;
     }
 
     private static HttpAnswer failed(

@@ -41,6 +41,8 @@ final class FuturesReports {
     private final Map<Long, Consumer<FuturesEntry>> fills = new HashMap<>();
     /** By instrument. Binance's wallet balance includes the wallets of isolated positions. */
     private final Map<Integer, Long> isolatedBalances = new HashMap<>();
+    /** By instrument. Their sums of bids and asks stand in until the feed knows the open orders. */
+    private final Map<Integer, FuturesAccount.Position> positionsAtBegin = new HashMap<>();
     private final Catalogue catalogue;
     private final RequestIds modifyIds;
     private final Consumer<Map<String, Object>> publisher;
@@ -52,9 +54,22 @@ final class FuturesReports {
     }
 
     /** A change that has been reported meanwhile takes precedence, because the reports that follow build on it. */
-    void onLoaded(final FuturesAccount account) {
+    void onBegun(final FuturesAccount account) {
+        account.positions().forEach(it -> positionsAtBegin.put(it.holding().instrumentId(), it));
         account.positions().forEach(
             it -> isolatedBalances.putIfAbsent(it.holding().instrumentId(), it.holding().isolatedBalance()));
+    }
+
+    void onOrdersKnown() {
+        positionsAtBegin.clear();
+    }
+
+    private long notional(final Instrument it, final Side side, final AccountFeed feed) {
+        final FuturesAccount.Position atBegin = positionsAtBegin.get(it.instrumentId());
+        if (atBegin == null) {
+            return feed.notional(it, side);
+        }
+        return side == Side.BUY ? atBegin.bids() : atBegin.asks();
     }
 
     void onMissedEvents() {
@@ -66,8 +81,8 @@ final class FuturesReports {
         final OrderState state = report.order();
         final Map<String, Object> order = shortened(FuturesOrderTexts.order(it, state), ORDER);
         order.putAll(Json.object("l", Spelling.ZERO, "L", Spelling.ZERO, "n", "0", "m", false, "N", it.quote().symbol(), "t", 0,
-            "x", execution(report), "b", it.quoteText(feed.notional(it, Side.BUY)),
-            "a", it.quoteText(feed.notional(it, Side.SELL)), "si", 0, "ss", 0, "er", Integer.toString(expiryReason(report))));
+            "x", execution(report), "b", it.quoteText(notional(it, Side.BUY, feed)),
+            "a", it.quoteText(notional(it, Side.SELL, feed)), "si", 0, "ss", 0, "er", Integer.toString(expiryReason(report))));
         if (report.change() instanceof OrderChange.Amended) {
             final String modifyId = modifyIds.take(state.orderId());
             Optional.ofNullable(modifyId).ifPresent(id -> order.put("M", id));

@@ -217,6 +217,9 @@ public final class BinaryClient implements AutoCloseable {
             case 134 -> "BookOrder";
             case 135 -> "BestPrices";
             case 136 -> "AuctionIndication";
+            case 138 -> "ProtectionStatus";
+            case 139 -> "ProtectionTriggered";
+            case 140 -> "BookCurrent";
             default -> throw new AssertionError("no message has templateId=" + templateId);
         };
     }

@@ -60,7 +60,8 @@ public final class FixText {
         return message.replace(SEPARATOR, '|');
     }
 
-    String now() {
+    /** The present time as a UTCTimestamp. */
+    public String now() {
         final long nowMs = System.currentTimeMillis();
         if (nowMs != timeMs) {
             timeMs = nowMs;

@@ -130,6 +130,13 @@ public final class QuotingLoop implements TradingListener {
     }
 
     @Override
+    public void onProtectionTriggered(final int quoteSetId) {
+        System.out.println("the protection has cancelled the quote");
+        isDisabled = true;
+        pausedUntilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PAUSE_MS);
+    }
+
+    @Override
     public void onQuoteRejected(final QuoteRejectedDecoder report) {
         System.out.println(report.side() + " was rejected, code " + report.code());
         isOutdated = true;

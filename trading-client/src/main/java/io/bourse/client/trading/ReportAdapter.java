@@ -1,6 +1,7 @@
 package io.bourse.client.trading;
 
 import io.bourse.trading.BalanceDecoder;
+import io.bourse.trading.BookCurrentDecoder;
 import io.bourse.trading.FillDecoder;
 import io.bourse.trading.FuturesWalletDecoder;
 import io.bourse.trading.InstrumentDecoder;
@@ -16,6 +17,7 @@ import io.bourse.trading.OrderClosedDecoder;
 import io.bourse.trading.OrderTriggeredDecoder;
 import io.bourse.trading.PositionDecoder;
 import io.bourse.trading.PositionUpdateDecoder;
+import io.bourse.trading.ProtectionStatusDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import org.agrona.DirectBuffer;
 
@@ -33,6 +35,8 @@ final class ReportAdapter {
     private final OrderClosedDecoder closed = new OrderClosedDecoder();
     private final MatchPreventedDecoder prevented = new MatchPreventedDecoder();
     private final QuoteRejectedDecoder rejected = new QuoteRejectedDecoder();
+    private final ProtectionStatusDecoder protection = new ProtectionStatusDecoder();
+    private final BookCurrentDecoder current = new BookCurrentDecoder();
     private final OpenOrderDecoder openOrder = new OpenOrderDecoder();
     private final BalanceDecoder balance = new BalanceDecoder();
     private final FuturesWalletDecoder wallet = new FuturesWalletDecoder();
@@ -58,7 +62,10 @@ final class ReportAdapter {
         switch (header.templateId()) {
             case OrderAcceptedDecoder.TEMPLATE_ID ->
                 listener.onOrderAccepted(accepted.wrapAndApplyHeader(buffer, offset, header));
-            case FillDecoder.TEMPLATE_ID -> listener.onFill(fill.wrapAndApplyHeader(buffer, offset, header));
+            case FillDecoder.TEMPLATE_ID -> onFill(listener, fill.wrapAndApplyHeader(buffer, offset, header));
+            case ProtectionStatusDecoder.TEMPLATE_ID ->
+                listener.onProtectionStatus(protection.wrapAndApplyHeader(buffer, offset, header));
+            case BookCurrentDecoder.TEMPLATE_ID -> listener.onBookCurrent(current.wrapAndApplyHeader(buffer, offset, header));
             case OrderAmendedDecoder.TEMPLATE_ID -> listener.onOrderAmended(amended.wrapAndApplyHeader(buffer, offset, header));
             case OrderTriggeredDecoder.TEMPLATE_ID ->
                 listener.onOrderTriggered(triggered.wrapAndApplyHeader(buffer, offset, header));
@@ -82,6 +89,14 @@ final class ReportAdapter {
             default -> {
                 // A heartbeat, or a message of a later version.
             }
+        }
+    }
+
+    /** A connection can end between a fill and its ProtectionTriggered, so the call follows from the fill. */
+    private static void onFill(final TradingListener listener, final FillDecoder report) {
+        listener.onFill(report);
+        if (report.triggersProtection() == 1) {
+            listener.onProtectionTriggered(report.quoteSetId());
         }
     }
 }

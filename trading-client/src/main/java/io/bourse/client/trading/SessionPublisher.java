@@ -10,6 +10,7 @@ import io.bourse.trading.MessageHeaderEncoder;
 import io.bourse.trading.OpenOrdersRequestEncoder;
 import io.bourse.trading.PerpetualsRequestEncoder;
 import io.bourse.trading.PositionsRequestEncoder;
+import io.bourse.trading.ProtectionRequestEncoder;
 import io.bourse.trading.SessionCode;
 import io.bourse.trading.SubscribeEncoder;
 import io.bourse.trading.UnsubscribeEncoder;
@@ -82,6 +83,10 @@ final class SessionPublisher {
             case PERPETUALS -> {
                 new PerpetualsRequestEncoder().wrapAndApplyHeader(frame, HEADER, header).queryId(queryId);
                 yield send(PerpetualsRequestEncoder.BLOCK_LENGTH);
+            }
+            case PROTECTION -> {
+                new ProtectionRequestEncoder().wrapAndApplyHeader(frame, HEADER, header).queryId(queryId);
+                yield send(ProtectionRequestEncoder.BLOCK_LENGTH);
             }
             case INSTRUMENTS -> {
                 instruments.wrapAndApplyHeader(frame, HEADER, header).queryId(queryId);

@@ -10,7 +10,6 @@ import io.bourse.trading.ChangeMarginEncoder;
 import io.bourse.trading.GroupSizeEncodingDecoder;
 import io.bourse.trading.MarginAction;
 import io.bourse.trading.MassCancelEncoder;
-import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MassQuoteEncoder;
 import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.MessageHeaderEncoder;
@@ -22,6 +21,7 @@ import io.bourse.trading.ReplaceOrderEncoder;
 import io.bourse.trading.ResetProtectionEncoder;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import io.bourse.wire.Withdrawals;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -66,12 +66,17 @@ public final class TradingClient implements AutoCloseable {
     public static final long BACK_PRESSURED = -1;
     /** Returned by {@link #send} before the client is logged on, see {@link TradingListener#onLoggedOn}. */
     public static final long NOT_LOGGED_ON = -2;
-    /** Returned by {@link #send} for a request with a deadline, or a batch of amends, if the gateway is older than 0.10. */
+    /**
+     * Returned by {@link #send} for a request with a deadline, or a batch of amends, if the gateway is older than 0.10. It is
+     * also returned for a limit of the net quantity if the gateway is older than 0.12.
+     */
     public static final long NOT_SUPPORTED = -3;
     /** The code in the RequestDone of a request that has reached the exchange after its deadline. */
     public static final int DEADLINE_EXCEEDED = 75;
-    /** Maximum number of unanswered requests. */
+    /** Maximum number of unanswered requests, apart from the {@link #WITHDRAWAL_RESERVE}. */
     public static final int UNANSWERED_MAX = 1_024;
+    /** Further requests that may be unanswered if they only withdraw orders, so that a client can always cancel. */
+    public static final int WITHDRAWAL_RESERVE = 16;
     /** Maximum number of quotes in a mass quote. */
     public static final int QUOTES_MAX = 15;
     /** Maximum number of orders, amends or cancels in a batch. */
@@ -87,8 +92,10 @@ public final class TradingClient implements AutoCloseable {
         GroupSizeEncodingDecoder.ENCODED_LENGTH + BATCH_MAX * NewOrderBatchEncoder.OrdersEncoder.sbeBlockLength();
     /** Room for the maximum number of unanswered orders, in bytes. */
     private static final int UNANSWERED_LENGTH_MAX = UNANSWERED_MAX * (BLOCK + NewOrderEncoder.BLOCK_LENGTH);
+    /** Room for the reserve, in bytes. A full mass quote is the longest withdrawal. */
+    private static final int RESERVE_LENGTH = WITHDRAWAL_RESERVE * 640;
     /** Room for all unanswered requests and some other messages, in bytes. */
-    private static final int SEND_CAPACITY = UNANSWERED_LENGTH_MAX + 64 * 128;
+    private static final int SEND_CAPACITY = UNANSWERED_LENGTH_MAX + RESERVE_LENGTH + 64 * 128;
 
     static {
         // Agrona would fail with an IllegalAccessError that does not say what to do.
@@ -98,7 +105,8 @@ public final class TradingClient implements AutoCloseable {
     }
 
     private final EpochNanoClock clock = new OffsetEpochNanoClock();
-    private final UnansweredRequests unanswered = new UnansweredRequests(UNANSWERED_MAX, UNANSWERED_LENGTH_MAX);
+    private final UnansweredRequests unanswered =
+        new UnansweredRequests(UNANSWERED_MAX, UNANSWERED_LENGTH_MAX, WITHDRAWAL_RESERVE, RESERVE_LENGTH);
     private final Subscriptions subscriptions = new Subscriptions();
     private final UnsafeBuffer requestFrame = new UnsafeBuffer(new byte[REQUEST_LENGTH_MAX]);
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
@@ -117,7 +125,7 @@ public final class TradingClient implements AutoCloseable {
     private final AmendOrderBatchEncoder amendOrderBatch = new AmendOrderBatchEncoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private final MessageHeaderDecoder requestHeader = new MessageHeaderDecoder();
-    private final MassQuoteDecoder preparedQuotes = new MassQuoteDecoder();
+    private final Withdrawals withdrawals = new Withdrawals();
     private final FrameChannel channel = new FrameChannel(SEND_CAPACITY);
     private final TradingSession session;
     private final GatewayConnection connection;
@@ -283,20 +291,22 @@ public final class TradingClient implements AutoCloseable {
             setLength(group.offset() - BLOCK + group.encodedLength() + group.numInGroup() * group.blockLength());
         }
         final long nowNs = clock.nanoTime();
-        if (requestTimeoutNs > 0 && deadlineNs() == 0 && !onlyCancels()) {
+        final boolean isWithdrawal = withdrawals.includesBinary(requestFrame, HEADER);
+        if (requestTimeoutNs > 0 && deadlineNs() == 0 && !isWithdrawal) {
             requestFrame.putLong(deadlineOffset, nowNs + requestTimeoutNs, ByteOrder.LITTLE_ENDIAN);
         }
         if (!isLoggedOn()) {
             return NOT_LOGGED_ON;
         }
-        final boolean needsRelease010 = deadlineNs() != 0 || isForPerpetuals();
-        if (!session.gatewayIsOfRelease010() && (needsRelease010 || templateId() == AmendOrderBatchEncoder.TEMPLATE_ID)) {
+        final int neededVersion = neededVersion();
+        final boolean isAmendBatch = templateId() == AmendOrderBatchEncoder.TEMPLATE_ID;
+        if (session.gatewayVersion() < Math.max(neededVersion, isAmendBatch ? TradingSession.VERSION_OF_0_10 : 0)) {
             return NOT_SUPPORTED;
         }
         final long request = session.nextRequest();
         requestFrame.putLong(REQUEST_NUMBER, request, ByteOrder.LITTLE_ENDIAN);
         requestFrame.putLong(SEND_TIME, nowNs, ByteOrder.LITTLE_ENDIAN);
-        if (!session.send(requestFrame, requestLength, needsRelease010)) {
+        if (!session.send(requestFrame, requestLength, neededVersion, isWithdrawal)) {
             return BACK_PRESSURED;
         }
         requestLength = 0;
@@ -344,7 +354,7 @@ public final class TradingClient implements AutoCloseable {
         return connection.isClosed();
     }
 
-    /** Number of unanswered requests, 0 to {@value #UNANSWERED_MAX}. */
+    /** Number of unanswered requests, up to {@link #UNANSWERED_MAX} and the {@link #WITHDRAWAL_RESERVE}. */
     public int unanswered() {
         return unanswered.count();
     }
@@ -385,28 +395,6 @@ public final class TradingClient implements AutoCloseable {
         return connection.poll(listener);
     }
 
-    /** Whether the prepared request only takes orders out of the market. The default deadline does not apply to it. */
-    private boolean onlyCancels() {
-        return switch (templateId()) {
-            case CancelOrderEncoder.TEMPLATE_ID, CancelOrderBatchEncoder.TEMPLATE_ID, CancelOrderListEncoder.TEMPLATE_ID,
-                MassCancelEncoder.TEMPLATE_ID -> true;
-            case MassQuoteEncoder.TEMPLATE_ID -> onlyWithdrawsQuotes();
-            default -> false;
-        };
-    }
-
-    private boolean onlyWithdrawsQuotes() {
-        final MassQuoteDecoder.QuotesDecoder quotes =
-            preparedQuotes.wrapAndApplyHeader(requestFrame, HEADER, requestHeader).quotes();
-        while (quotes.hasNext()) {
-            quotes.next();
-            if (quotes.bidQuantity() != 0 || quotes.askQuantity() != 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private int templateId() {
         return requestHeader.wrap(requestFrame, HEADER).templateId();
     }
@@ -431,6 +419,15 @@ public final class TradingClient implements AutoCloseable {
     private void setLength(final int length) {
         requestLength = BLOCK + length;
         requestFrame.putShort(0, (short) (requestLength - HEADER), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** The version of the protocol from which a gateway honours all fields of the prepared request. */
+    private int neededVersion() {
+        final boolean isReset = templateId() == ResetProtectionEncoder.TEMPLATE_ID;
+        if (isReset && requestFrame.getLong(BLOCK + ResetProtectionEncoder.maxNetQuantityEncodingOffset()) != 0) {
+            return TradingSession.VERSION_OF_0_12;
+        }
+        return deadlineNs() != 0 || isForPerpetuals() ? TradingSession.VERSION_OF_0_10 : 0;
     }
 
     private boolean isForPerpetuals() {

@@ -5,6 +5,7 @@ import io.bourse.trading.BalanceDecoder;
 import io.bourse.trading.BestPricesDecoder;
 import io.bourse.trading.BookBeginDecoder;
 import io.bourse.trading.BookChangeDecoder;
+import io.bourse.trading.BookCurrentDecoder;
 import io.bourse.trading.BookLevelDecoder;
 import io.bourse.trading.BookOrderDecoder;
 import io.bourse.trading.FillDecoder;
@@ -22,6 +23,7 @@ import io.bourse.trading.OrderClosedDecoder;
 import io.bourse.trading.OrderTriggeredDecoder;
 import io.bourse.trading.PositionDecoder;
 import io.bourse.trading.PositionUpdateDecoder;
+import io.bourse.trading.ProtectionStatusDecoder;
 import io.bourse.trading.PublicTradeDecoder;
 import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
@@ -60,6 +62,17 @@ public interface TradingListener {
 
     /** An order was filled or partially filled, report 111. */
     default void onFill(final FillDecoder report) {
+    }
+
+    /**
+     * The fill that was just reported has reached a limit of a quote set. Its other quotes are cancelled, and it accepts none
+     * until {@link TradingClient#resetProtection}. Like the fill, this is called exactly once across all connections.
+     */
+    default void onProtectionTriggered(final int quoteSetId) {
+    }
+
+    /** A quote set, in response to {@link Query#PROTECTION}. */
+    default void onProtectionStatus(final ProtectionStatusDecoder status) {
     }
 
     /** The price or quantity of an order was changed, report 112. */
@@ -166,6 +179,10 @@ public interface TradingListener {
 
     /** The best bid and ask. Ends each snapshot and each update: only now is the book consistent. */
     default void onBestPrices(final BestPricesDecoder best) {
+    }
+
+    /** A subscription has caught up after its snapshot or a reconnect. Gateways before release 0.12 do not send this. */
+    default void onBookCurrent(final BookCurrentDecoder book) {
     }
 
     /** A public trade. After a loss of the connection, trades continue where they stopped. */

@@ -6,12 +6,16 @@ import io.bourse.trading.NewOrderEncoder;
 import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.RequestRefusedDecoder;
+import io.bourse.trading.ResetProtectionEncoder;
 import org.agrona.DirectBuffer;
 
 import java.io.IOException;
 
 /** What outlasts a connection: the numbers of requests and reports, unanswered requests and queries, and subscriptions. */
 final class TradingSession {
+    static final int VERSION_OF_0_10 = NewOrderEncoder.flagsSinceVersion();
+    static final int VERSION_OF_0_12 = ResetProtectionEncoder.maxNetQuantitySinceVersion();
+
     private static final Query[] QUERIES = Query.values();
 
     private final ReportAdapter reports = new ReportAdapter();
@@ -26,9 +30,9 @@ final class TradingSession {
     private long nextReport;
     /** Highest request that was sent again on this connection. An earlier copy may still arrive through another gateway. */
     private long repeatedRequest;
-    /** Highest request that has a deadline. */
-    private long lastRequestOfRelease010;
-    private boolean gatewayIsOfRelease010;
+    /** By version of the protocol, the highest request with a field that older gateways would ignore. */
+    private final long[] lastRequestByVersion = new long[VERSION_OF_0_12 + 1];
+    private int gatewayVersion;
     private int queriesWanted;
     /** The queries that subscribe to perpetuals. */
     private int queriesRepeated;
@@ -52,15 +56,15 @@ final class TradingSession {
         return nextRequest;
     }
 
-    boolean gatewayIsOfRelease010() {
-        return gatewayIsOfRelease010;
+    int gatewayVersion() {
+        return gatewayVersion;
     }
 
     /** Sends the request or batch with the number {@link #nextRequest}. Returns false if there is no room for it. */
-    boolean send(final DirectBuffer frame, final int length, final boolean needsRelease010) {
+    boolean send(final DirectBuffer frame, final int length, final int neededVersion, final boolean isWithdrawal) {
         final int batchCount = batch.wrap(frame);
-        final boolean hasRoom =
-            batchCount == 0 ? unanswered.hasRoom(1, length) : unanswered.hasRoom(batchCount, batch.frameLength());
+        final boolean hasRoom = batchCount == 0 ?
+            unanswered.hasRoom(1, length, isWithdrawal) : unanswered.hasRoom(batchCount, batch.frameLength(), isWithdrawal);
         if (!hasRoom || !channel.send(frame, 0, length)) {
             return false;
         }
@@ -71,21 +75,20 @@ final class TradingSession {
         for (int i = 0; i < batchCount; i++) {
             unanswered.add(nextRequest++, batch.frame(i), batch.frameLength());
         }
-        if (needsRelease010) {
-            lastRequestOfRelease010 = nextRequest - 1;
-        }
+        lastRequestByVersion[neededVersion] = nextRequest - 1;
         return true;
     }
 
     void query(final Query query) {
         queriesWanted |= 1 << query.ordinal();
-        queriesRepeated |= query.compareTo(Query.POSITIONS) >= 0 ? 1 << query.ordinal() : 0;
+        queriesRepeated |= query == Query.POSITIONS || query == Query.PERPETUALS ? 1 << query.ordinal() : 0;
     }
 
     /** Sends the subscriptions and the next query. */
     void sendPending(final SessionPublisher publisher, final long nowNs) {
         subscriptions.send(publisher, nowNs);
-        final int possible = gatewayIsOfRelease010 ? queriesWanted : queriesWanted & ~queriesRepeated;
+        final int possible = queriesWanted & ~(gatewayVersion < VERSION_OF_0_10 ? queriesRepeated : 0) &
+            ~(gatewayVersion < VERSION_OF_0_12 ? 1 << Query.PROTECTION.ordinal() : 0);
         if (queryInFlight == null && possible != 0) {
             final Query query = QUERIES[Integer.numberOfTrailingZeros(possible)];
             if (publisher.query(query)) {
@@ -96,13 +99,17 @@ final class TradingSession {
     }
 
     void onLoggedOn(final LogonAckDecoder answer) throws IOException {
-        gatewayIsOfRelease010 = answer.actingVersion() >= NewOrderEncoder.flagsSinceVersion();
+        gatewayVersion = answer.actingVersion();
         final long firstResent = Math.max(unanswered.oldest(), answer.lastRequest() + 1);
-        if (!gatewayIsOfRelease010 && lastRequestOfRelease010 >= firstResent) {
+        if (gatewayVersion < VERSION_OF_0_10 && lastRequestByVersion[VERSION_OF_0_10] >= firstResent) {
             throw new IOException("it is older than release 0.10 and would ignore the deadlines or flags of unanswered requests");
         }
+        if (gatewayVersion < VERSION_OF_0_12 && lastRequestByVersion[VERSION_OF_0_12] >= firstResent) {
+            throw new IOException("it is older than release 0.12 and would ignore the net limit of an unanswered request");
+        }
         // Requests of an earlier run of this program may still be in transit. Their numbers are skipped.
-        nextRequest = nextRequest == 0 ? answer.lastRequest() + 1 + TradingClient.UNANSWERED_MAX :
+        nextRequest = nextRequest == 0 ?
+            answer.lastRequest() + 1 + TradingClient.UNANSWERED_MAX + TradingClient.WITHDRAWAL_RESERVE :
             Math.max(nextRequest, answer.lastRequest() + 1);
         // During a move, the former connection has delivered reports after the Logon was sent.
         nextReport = Math.max(nextReport, answer.nextReport());

@@ -17,18 +17,24 @@ final class UnansweredRequests {
     private final int[] offsets;
     private final int[] lengths;
     private final int capacity;
+    private final int countMax;
+    private final int lengthMax;
     private int head;
     private int count;
     /** End of the newest frame. */
     private int end;
 
     /**
-     * @param capacity  maximum number of requests
-     * @param lengthMax maximum length of all frames together, in bytes
+     * @param countMax      maximum number of requests
+     * @param lengthMax     maximum length of all frames together, in bytes
+     * @param reserveCount  further requests that only withdraw orders
+     * @param reserveLength their length in bytes
      */
-    UnansweredRequests(final int capacity, final int lengthMax) {
-        this.capacity = capacity;
-        bytes = new byte[2 * lengthMax];
+    UnansweredRequests(final int countMax, final int lengthMax, final int reserveCount, final int reserveLength) {
+        this.countMax = countMax;
+        this.lengthMax = lengthMax;
+        capacity = countMax + reserveCount;
+        bytes = new byte[2 * (lengthMax + reserveLength)];
         frames = new UnsafeBuffer(bytes);
         numbers = new long[capacity];
         offsets = new int[capacity];
@@ -36,8 +42,9 @@ final class UnansweredRequests {
     }
 
     /** Whether so many requests of this length can be added. */
-    boolean hasRoom(final int requestCount, final int length) {
-        return count + requestCount <= capacity && end - begin() + requestCount * length <= bytes.length / 2;
+    boolean hasRoom(final int requestCount, final int length, final boolean isWithdrawal) {
+        return count + requestCount <= (isWithdrawal ? capacity : countMax) &&
+            end - begin() + requestCount * length <= (isWithdrawal ? bytes.length / 2 : lengthMax);
     }
 
     int count() {
