@@ -11,6 +11,7 @@ import io.bourse.simulator.client.ModelClient;
 import io.bourse.simulator.client.Surroundings;
 import io.bourse.simulator.client.V1Client;
 import io.bourse.simulator.client.V3Client;
+import io.bourse.simulator.client.Veteran;
 import io.bourse.simulator.client.Workload;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.host.Trace;
@@ -85,7 +86,7 @@ final class Simulation {
     }
 
     private void start() {
-        final CompletableFuture<List<Customer>> setUp = exchange.setUp(CUSTOMER_COUNT);
+        final CompletableFuture<List<Customer>> setUp = exchange.setUp(CUSTOMER_COUNT + 2);
         if (!scheduler.runUntil(setUp::isDone, RECOVERY_NS_MAX, () -> scheduler.trace()
             .violation("", "The exchange does not start."))) {
             return;
@@ -98,11 +99,25 @@ final class Simulation {
             new FixClient("fix-2", customers.next(), world, "desk", scheduler.chance(0.5)),
             new V1Client("api-v1", customers.next(), world), new V3Client("api-v3", customers.next(), world),
             new FuturesClient("fapi", customers.next(), world));
+        clients.forEach(ModelClient::watchRequests);
         probe = new HealthProbe(world);
         calm.disturb();
+        runVeteran(customers.next(), customers.next());
         clients.forEach(ModelClient::start);
         recover();
         calm.restore();
+    }
+
+    /** It comes before the others trade, so that each step of the gateways is one that the veteran has caused. */
+    private void runVeteran(final Customer maker, final Customer taker) {
+        probe.ask();
+        scheduler.runUntil(() -> probe.sickPort().isEmpty(), RECOVERY_NS_MAX,
+            () -> scheduler.trace().violation("", "A gateway does not become healthy."));
+        exchange.log.setEventFormat(scheduler.pick(Faults.EVENT_FORMATS));
+        final Veteran veteran = new Veteran(maker, world, new OldAccount(exchange, maker.accountId(), taker.accountId()));
+        veteran.start();
+        scheduler.runUntil(veteran::isDone, HEALING_NS_MAX,
+            () -> scheduler.trace().violation("", "The maker with an old account does not finish."));
     }
 
     /** Restarts the gateways as an upgrade does. It comes first, because no other fault may be left that would excuse a loss. */

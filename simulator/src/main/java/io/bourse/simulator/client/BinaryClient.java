@@ -39,6 +39,8 @@ public final class BinaryClient extends ModelClient {
     private long queriedNs;
     private boolean isQuerying;
     private boolean needsPositions;
+    /** Whether its quote set accepts no quotes, as far as it was told. A set begins that way. */
+    private boolean isProtectionTriggered = true;
 
     /** A request without an outcome. The target is the existing order that it concerns, and may be null. */
     private record Pending(Request request, long sentNs, List<Attempts.Attempt> attempts, Facts target) {
@@ -103,10 +105,10 @@ public final class BinaryClient extends ModelClient {
     }
 
     private void send(final Request request) {
-        if (request instanceof Request.Status) {
+        if (request instanceof Request.Status || request instanceof Request.Review) {
             queriedNs = isQuerying ? queriedNs : scheduler.nowNs();
             if (!isQuerying) {
-                client.query(Query.OPEN_ORDERS);
+                client.query(request instanceof Request.Status ? Query.OPEN_ORDERS : Query.PROTECTION);
             }
             isQuerying = true;
             return;
@@ -149,7 +151,11 @@ public final class BinaryClient extends ModelClient {
             witness.fail("has received a second outcome of request " + number + ": " + code);
             return;
         }
+        if (ResultCode.QUOTE_SET_DISABLED.name().equals(code) && !isProtectionTriggered) {
+            witness.fail("has a disabled quote set, but was not told that its protection was triggered");
+        }
         if (ResultCode.OK.name().equals(code)) {
+            isProtectionTriggered &= !(request.request instanceof Request.Protect);
             request.attempts.forEach(Attempts.Attempt::onSucceeded);
             if (request.request instanceof Request.Margin it && it.action() == MarginAction.TRANSFER) {
                 view.onTransfer(it.value(), true);
@@ -190,6 +196,12 @@ public final class BinaryClient extends ModelClient {
             if (isOwn) {
                 onOutcome(report.request(), codeName(report.code()));
             }
+        }
+
+        @Override
+        public void onProtectionTriggered(final int quoteSetId) {
+            scheduler.trace().count("protection triggered");
+            isProtectionTriggered = true;
         }
 
         @Override

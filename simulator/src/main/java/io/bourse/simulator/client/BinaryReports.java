@@ -65,6 +65,7 @@ class BinaryReports implements TradingListener {
         final Facts before = view.order(report.orderId());
         final Facts fill = facts(report.orderId(), report.instrumentId(), report.side()).with(Fact.TRADE_ID, report.tradeId())
             .with(Fact.LAST_PRICE, report.price()).with(Fact.LAST_QUANTITY, report.quantity()).with(Fact.FEE, report.fee())
+            .with(Fact.CLIENT_ORDER_ID, text(report.clientOrderId()))
             .with(Fact.LAST_QUOTE, report.quoteAmount()).with(Fact.IS_MAKER, report.isMaker() == 1)
             .with(Fact.REMAINING, report.remaining()).with(Fact.EXECUTED, before.number(Fact.EXECUTED) + report.quantity());
         if (before.number(Fact.QUANTITY) > 0) {

@@ -65,12 +65,15 @@ final class BinaryRequests {
                 .originalOrderId(original.number(Fact.ORDER_ID)).quantity(it.get(QUANTITY)).selfTradePrevention(prevention(it))
                 .deadlineNs(deadlineNs);
             case Request.Protect it ->
-                client.resetProtection().quoteSetId(QUOTE_SET).windowNs(TimeUnit.SECONDS.toNanos(10)).maxFills(it.maxFills());
+                client.resetProtection().quoteSetId(QUOTE_SET).windowNs(TimeUnit.SECONDS.toNanos(10)).maxFills(it.maxFills())
+                    .maxNetQuantity(it.maxNetLots());
+            case Request.Withdraw it ->
+                client.massQuote().quoteSetId(QUOTE_SET).quotesCount(1).next().instrumentId(it.market().id());
             case Request.Quote it -> client.massQuote().quoteSetId(QUOTE_SET).quotesCount(1).next().instrumentId(it.market().id())
                 .bidPrice(it.bidPrice()).bidQuantity(it.quantity()).askPrice(it.askPrice()).askQuantity(it.quantity());
             case Request.Margin it -> client.changeMargin().instrumentId(Market.PERPETUAL.id())
                 .action(MarginAction.valueOf(it.action().name())).value(it.value());
-            case Request.Status _ -> throw new IllegalArgumentException("a query is not a request");
+            case Request.Status _, Request.Review _ -> throw new IllegalArgumentException("a query is not a request");
         }
     }
 

@@ -14,12 +14,15 @@ import quickfix.field.ListStatusText;
 import quickfix.field.LongQty;
 import quickfix.field.MDReqID;
 import quickfix.field.MassCancelRequestType;
+import quickfix.field.MassStatusReqID;
 import quickfix.field.MsgType;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrdType;
+import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
 import quickfix.field.Price;
 import quickfix.field.QuoteID;
+import quickfix.field.QuoteStatus;
 import quickfix.field.RefMsgType;
 import quickfix.field.RefSeqNum;
 import quickfix.field.ShortQty;
@@ -151,7 +154,10 @@ public final class FixClient extends ModelClient {
             case Request.AmendBatch it -> it.amends().forEach(this::amend);
             case Request.Replace it ->
                 amend(new Request.Amend(it.original(), it.order().get(PRICE), it.order().get(QUANTITY), id));
-            case Request.Protect it -> send(FixRequests.protection(id, it.maxFills()), id, null, null);
+            case Request.Protect it -> send(FixRequests.protection(id, it), id, null, null);
+            case Request.Withdraw it -> send(FixRequests.quoteCancel(id, it.market()), id, null, null);
+            case Request.Review _ ->
+                session.send(scheduler.chance(0.5) ? FixRequests.massStatus(id) : FixRequests.protectionStatus(id));
             case Request.Quote it -> send(FixRequests.quote(id, it), id, null, null);
             // A response can be lost with a reset of the sequence, and then this client could not book a transfer.
             case Request.Margin it when it.action() == MarginAction.TRANSFER -> needsPositions = true;
@@ -259,7 +265,7 @@ public final class FixClient extends ModelClient {
                 case MsgType.REQUEST_FOR_POSITIONS_ACK -> view.onPosition(0);
                 case MsgType.POSITION_REPORT ->
                     view.onPosition(Market.lots(message.text(LongQty.FIELD)) - Market.lots(message.text(ShortQty.FIELD)));
-                case MsgType.MASS_QUOTE_ACK -> onExecuted(message.text(QuoteID.FIELD));
+                case MsgType.MASS_QUOTE_ACK -> onQuoteAcknowledgement(message);
                 case MsgType.LIST_STATUS -> {
                     if (message.number(ListOrderStatus.FIELD) == ListOrderStatus.REJECT) {
                         requestIds.get(message.text(ListID.FIELD))
@@ -278,8 +284,19 @@ public final class FixClient extends ModelClient {
             }
         }
 
+        private void onQuoteAcknowledgement(final FixMessage message) {
+            if (message.number(QuoteStatus.FIELD) == QuoteStatus.REMOVED_FROM_MARKET) {
+                scheduler.trace().count("protection triggered");
+            }
+            onExecuted(message.text(QuoteID.FIELD));
+        }
+
         private void onExecutionReport(final FixMessage report, final String id, final String text) {
             final char execType = report.text(ExecType.FIELD).charAt(0);
+            if (report.text(MassStatusReqID.FIELD) != null && "NONE".equals(report.text(OrderID.FIELD))) {
+                // The account has no open order.
+                return;
+            }
             if (report.text(OrdStatus.FIELD).charAt(0) == OrdStatus.REJECTED) {
                 onRejected(id, text);
                 return;

@@ -180,7 +180,7 @@ final class FixInitiator {
         return hasReceived;
     }
 
-    private void disconnect(final String reason) {
+    void disconnect(final String reason) {
         client.witness.note("is disconnected: " + reason);
         if (connection != null) {
             connection.close();

@@ -55,7 +55,7 @@ final class FixReports {
                 .with(Fact.FEE, Market.units(report.text(Commission.FIELD)))
                 .with(Fact.IS_MAKER, report.number(LastLiquidityInd.FIELD) == LastLiquidityInd.ADDED_LIQUIDITY);
         }
-        witness.onFixReport(execId, told);
+        witness.onReport(execId, told);
         if (execId <= newestExecId) {
             return;
         }

@@ -23,6 +23,8 @@ import quickfix.field.MDEntryType;
 import quickfix.field.MDReqID;
 import quickfix.field.MDUpdateType;
 import quickfix.field.MarketDepth;
+import quickfix.field.MassStatusReqID;
+import quickfix.field.MassStatusReqType;
 import quickfix.field.MsgType;
 import quickfix.field.NoMDEntryTypes;
 import quickfix.field.NoOrders;
@@ -38,9 +40,11 @@ import quickfix.field.PegOffsetType;
 import quickfix.field.PegOffsetValue;
 import quickfix.field.PosReqID;
 import quickfix.field.PosReqType;
+import quickfix.field.QuoteCancelType;
 import quickfix.field.QuoteEntryID;
 import quickfix.field.QuoteID;
 import quickfix.field.QuoteSetID;
+import quickfix.field.QuoteStatusReqID;
 import quickfix.field.Side;
 import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
@@ -63,6 +67,7 @@ final class FixRequests {
     private static final int PROTECTION_FILLS = 20_003;
     private static final int SELF_TRADE_PREVENTION = 20_004;
     private static final int DEADLINE = 20_006;
+    private static final int PROTECTION_NET_LOTS = 20_008;
     private static final int MARGIN_ACTION = 20_103;
     private static final int MARGIN_VALUE = 20_104;
 
@@ -100,9 +105,22 @@ final class FixRequests {
             message.with(OrigClOrdID.FIELD, order.clientOrderId().isEmpty() ? "NONE" : order.clientOrderId());
     }
 
-    static FixMessage protection(final String quoteId, final int maxFills) {
+    static FixMessage protection(final String quoteId, final Request.Protect limits) {
         return quoteSet(new FixMessage(MsgType.MASS_QUOTE).with(QuoteID.FIELD, quoteId).with(PROTECTION_WINDOW_MS, 10_000)
-            .with(PROTECTION_FILLS, maxFills));
+            .with(PROTECTION_FILLS, limits.maxFills()).with(PROTECTION_NET_LOTS, limits.maxNetLots()));
+    }
+
+    static FixMessage quoteCancel(final String quoteId, final Market market) {
+        return new FixMessage(MsgType.QUOTE_CANCEL).with(QuoteID.FIELD, quoteId).with(QuoteCancelType.FIELD, 1)
+            .with(NoQuoteEntries.FIELD, 1).with(Symbol.FIELD, market);
+    }
+
+    static FixMessage massStatus(final String id) {
+        return new FixMessage(MsgType.ORDER_MASS_STATUS_REQUEST).with(MassStatusReqID.FIELD, id).with(MassStatusReqType.FIELD, 7);
+    }
+
+    static FixMessage protectionStatus(final String id) {
+        return new FixMessage(MsgType.QUOTE_STATUS_REQUEST).with(QuoteStatusReqID.FIELD, id).with(Symbol.FIELD, "[N/A]");
     }
 
     static FixMessage quote(final String quoteId, final Request.Quote quote) {

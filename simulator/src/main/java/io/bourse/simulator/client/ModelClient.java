@@ -38,6 +38,11 @@ public abstract class ModelClient {
         view = new Portfolio(customer.deposit(), List.of(markets));
     }
 
+    /** From now on, the engine may execute only what this client asks for. */
+    public void watchRequests() {
+        witness.watchRequests();
+    }
+
     /** Its process. */
     public Host host() {
         return host;

@@ -46,10 +46,18 @@ sealed interface Request {
     }
 
     /** Sets the protection of the client's quote set. */
-    record Protect(int maxFills) implements Request {
+    record Protect(int maxFills, long maxNetLots) implements Request {
     }
 
     record Quote(Market market, long bidPrice, long askPrice, long quantity) implements Request {
+    }
+
+    /** Withdraws the quote in a market. */
+    record Withdraw(Market market) implements Request {
+    }
+
+    /** Asks for all open orders, and for the protection of the quote set. */
+    record Review() implements Request {
     }
 
     /** Changes the futures wallet or a setting of the position. The value is in minor units, or a leverage. */

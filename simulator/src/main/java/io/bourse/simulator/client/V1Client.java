@@ -44,8 +44,11 @@ public final class V1Client extends WebClient {
             case Request.Amend it -> amend(List.of(it), line);
             case Request.AmendBatch it -> amend(it.amends(), line);
             case Request.Replace it -> replace(it, line);
-            case Request.Protect it ->
-                line.v1("POST", "/quotes/protection", new Fields().with("window_ms", 10_000).with("max_fills", it.maxFills()));
+            case Request.Protect it -> line.v1("POST", "/quotes/protection",
+                new Fields().with("window_ms", 10_000).with("max_fills", it.maxFills()).with("max_net_lots", it.maxNetLots()));
+            case Request.Withdraw it ->
+                line.v1("POST", "/quotes", new Fields().with("quotes", List.of(new Fields().with("market", it.market()))));
+            case Request.Review _ -> line.v1("GET", "/quotes/protection", null);
             case Request.Quote it -> line.v1("POST", "/quotes", new Fields().with("quotes", List.of(new Fields()
                 .with("market", it.market()).with("bid_price", it.bidPrice(), Market::price)
                 .with("bid_quantity", it.quantity(), Market::quantity).with("ask_price", it.askPrice(), Market::price)

@@ -67,12 +67,13 @@ public final class Workload {
             // A client also acts on orders that have just ended, as it does when a report is still on its way.
             return change(scheduler.chance(0.1) ? view.lastEnded().orElse(open.getFirst()) : scheduler.pick(open), open);
         }
-        return switch (random.nextInt(25)) {
+        return switch (random.nextInt(26)) {
             case 0, 1 -> new Request.EnterBatch(Stream.generate(() -> order(market)).limit(random.nextInt(2, 6)).toList());
             case 2, 3 -> market == Market.PERPETUAL ? margin() : list(market);
-            case 4 -> new Request.Protect(random.nextInt(2, 20));
+            case 4 -> new Request.Protect(random.nextInt(2, 20), scheduler.chance(0.5) ? 0 : quantity());
             case 5, 6 -> new Request.Quote(market, passivePrice(Side.BUY), passivePrice(Side.SELL), quantity());
             case 7 -> scheduler.chance(0.3) ? new Request.CancelAll(market) : new Request.Enter(order(market));
+            case 8 -> scheduler.chance(0.5) ? new Request.Withdraw(market) : new Request.Review();
             default -> new Request.Enter(order(market));
         };
     }

@@ -82,6 +82,7 @@ final class Replay implements MemberEvents {
             if (!handler.onPacket(packet.bytes(), 0, packet.bytes().capacity(), packet.endPosition())) {
                 return;
             }
+            transport.countStep();
             takenCount++;
             position = packet.endPosition();
         }

@@ -79,6 +79,7 @@ final class Session implements LogSession {
     public boolean offer(final DirectBuffer message, final int offset, final int length) {
         final byte[] bytes = new byte[length];
         message.getBytes(offset, bytes);
+        transport.countStep();
         send(bytes);
         return true;
     }

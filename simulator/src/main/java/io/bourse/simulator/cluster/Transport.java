@@ -29,6 +29,7 @@ public final class Transport implements ClusterTransport {
     private int cutCount;
     private long cutSinceNs;
     private long replayDelayNs;
+    private long stepCount;
 
     /** Creates the transport of a process that has authenticated itself as a principal, such as {@code gw-1}. */
     public Transport(final ReplicatedLog log, final Host host, final String principal) {
@@ -140,5 +141,14 @@ public final class Transport implements ClusterTransport {
         public void reset() {
             // Every sleep is equally long.
         }
+    }
+
+    /** The log entries that its process has sent, plus the packets that it has read from recordings. */
+    public long stepCount() {
+        return stepCount;
+    }
+
+    void countStep() {
+        stepCount++;
     }
 }

@@ -78,7 +78,8 @@ public final class TrueOrder {
         return first().facts.clientOrderId().isEmpty() ? "order " + now().get(Fact.ORDER_ID) : first().facts.clientOrderId();
     }
 
-    boolean isQuote() {
+    /** Whether it is a side of a quote. */
+    public boolean isQuote() {
         return isQuote;
     }
 

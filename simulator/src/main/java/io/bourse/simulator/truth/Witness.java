@@ -30,6 +30,7 @@ public final class Witness {
     private final Calm calm;
     private final Trace trace;
     private final String client;
+    private final long accountId;
     private long newestReport;
     private long filledLots;
 
@@ -40,6 +41,11 @@ public final class Witness {
         this.calm = calm;
         this.trace = trace;
         this.client = client;
+        this.accountId = accountId;
+    }
+
+    /** Says that all requests of the account will be recorded, so that the engine may execute no others. */
+    public void watchRequests() {
         truth.attempts().watch(accountId);
     }
 
@@ -90,18 +96,6 @@ public final class Witness {
         }
         filledLots += number > newestReport ? truth.positionChange(told) : 0;
         newestReport = Math.max(newestReport, number);
-    }
-
-    /** The same in FIX. Without the entry of an order, a replay promises only the change itself and the order's end. */
-    public void onFixReport(final long number, final Facts told) {
-        final boolean isRebuilt =
-            told.get(Fact.REPORT) != ReportKind.CLOSED && order(told).filter(truth::isEntryRemoved).isPresent();
-        if (!isRebuilt) {
-            onReport(number, told);
-            return;
-        }
-        final Facts change = new Facts().plus(told).without(Fact.CLIENT_ORDER_ID, Fact.PRICE, Fact.NET_QUANTITY, Fact.EXECUTED);
-        onReport(number, told.get(Fact.REPORT) == ReportKind.FILL ? change : change.without(Fact.STATUS, Fact.REMAINING));
     }
 
     /** The client has received a report in a protocol that does not number them. */
