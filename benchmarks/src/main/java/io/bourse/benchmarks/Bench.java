@@ -1,6 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.benchmarks.failover.FailoverCommand;
+import io.bourse.benchmarks.makers.MakersCommand;
 import io.bourse.benchmarks.pauses.PausesCommand;
 import io.bourse.client.orderflow.OrderFlowException;
 import io.bourse.tools.load.LoadException;
@@ -20,7 +21,7 @@ import java.util.Objects;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ClusterCommand.class, WorkloadCommand.class, GenerateCommand.class, GrowthCommand.class, CapacityCommand.class,
         HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, PerpetualsCommand.class, PausesCommand.class,
-        FailoverCommand.class, LongCommandsCommand.class, HelpCommand.class})
+        FailoverCommand.class, MakersCommand.class, LongCommandsCommand.class, HelpCommand.class})
 public final class Bench implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;

@@ -99,7 +99,6 @@ final class CapacityCommand implements Callable<Integer> {
     }
 
     private static double median(final double[] values) {
-        Arrays.sort(values);
-        return values[values.length / 2];
+        return Median.of(Arrays.stream(values));
     }
 }

@@ -138,11 +138,10 @@ final class ClusterReport {
         out.println();
     }
 
-    /** Of two middle values the higher one; NaN if no run has the figure. */
+    /** NaN if no run has the figure. */
     private double median(final ClusterSubject subject, final Function<Results, Double> figure) {
-        final List<Double> sorted =
-            runs.getOrDefault(subject, List.of()).stream().map(figure).filter(Objects::nonNull).sorted().toList();
-        return sorted.isEmpty() ? Double.NaN : sorted.get(sorted.size() / 2);
+        return Median.of(
+            runs.getOrDefault(subject, List.of()).stream().map(figure).filter(Objects::nonNull).mapToDouble(Double::doubleValue));
     }
 
     record Ratio(double median, double lowest, double highest) {

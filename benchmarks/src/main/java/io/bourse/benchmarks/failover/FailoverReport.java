@@ -2,6 +2,7 @@ package io.bourse.benchmarks.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.benchmarks.Median;
 import io.bourse.benchmarks.failover.FailoverRun.Sample;
 import io.bourse.benchmarks.pauses.Timeline;
 import io.bourse.client.rest.RestClient;
@@ -24,8 +25,7 @@ record FailoverReport(Series current, Optional<Series> release) {
         }
 
         private double medianMs(final FailoverEvent event) {
-            final double[] sorted = of(event).stream().mapToDouble(Sample::slowestMs).sorted().toArray();
-            return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+            return Median.of(of(event).stream().mapToDouble(Sample::slowestMs));
         }
 
         private void summarise(final FailoverEvent event, final ObjectNode json) {

@@ -7,6 +7,7 @@ import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.tools.load.LoadMarket;
 
@@ -110,7 +111,7 @@ final class FailoverRun implements AutoCloseable {
     private void restartAll() {
         exchange.run("cluster", "restart");
         for (int number = 1; number <= GATEWAYS; number++) {
-            final RoleProcess gateway = new RoleProcess(exchange.folder(), number == 1 ? "gateway" : "gateway-" + number);
+            final RoleProcess gateway = new RoleProcess(exchange.folder(), RoleConfiguration.name("gateway", number));
             final String url = settings.httpUrl(number);
             signal(gateway, "TERM");
             startAgain(gateway);

@@ -1,6 +1,7 @@
 package io.bourse.benchmarks.pauses;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.benchmarks.Median;
 import io.bourse.benchmarks.pauses.PauseRun.Sample;
 import io.bourse.client.rest.RestClient;
 import io.bourse.tools.load.Chart;
@@ -92,7 +93,6 @@ record PauseReport(List<Sample> empty, List<Sample> large, Timeline timeline, lo
     }
 
     private static double median(final List<Sample> samples, final ToDoubleFunction<Sample> figure) {
-        final double[] sorted = samples.stream().mapToDouble(figure).sorted().toArray();
-        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+        return Median.of(samples.stream().mapToDouble(figure));
     }
 }

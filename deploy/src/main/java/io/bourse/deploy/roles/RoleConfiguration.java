@@ -65,7 +65,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
     }
 
     /** Name of a process by its number, from 1. The first process has the name of its role. */
-    static String name(final String role, final int number) {
+    public static String name(final String role, final int number) {
         return number == 1 ? role : role + "-" + number;
     }
 

@@ -1,0 +1,45 @@
+package io.bourse.benchmarks;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Runs {@code ./bourse bench makers} on a smaller account. The simulator checks the same promises by counting steps. */
+@Timeout(600)
+final class MakersCommandTest {
+    private final StringWriter out = new StringWriter();
+
+    @Test
+    @Tag("slow")
+    void shouldTimeEveryStepOfBothAccounts() throws IOException {
+        assertEquals(0, run("makers", "--runs=1", "--reports=50000", "--orders=2000", "--json", "--script=../bourse"),
+            out::toString);
+
+        final JsonNode steps = new ObjectMapper().readTree(out.toString());
+        assertTrue(steps.has("fix_logon") && steps.has("fix_quote_cancel"), steps::toString);
+        steps.forEach(step -> assertTrue(step.path("ratio").asDouble() > 0, steps::toString));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--runs=0", "--orders=100001", "--reports=-1"})
+    void shouldNameAWrongOptionBeforeItStartsAnything(final String option) {
+        assertEquals(2, run("makers", option));
+        assertTrue(out.toString().lines().findFirst().orElseThrow().contains(option.split("=")[0]), out::toString);
+    }
+
+    private int run(final String... arguments) {
+        return new CommandLine(new Bench()).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(arguments);
+    }
+}
