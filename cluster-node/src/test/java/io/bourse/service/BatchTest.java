@@ -57,7 +57,7 @@ class BatchTest {
     void shouldSplitTheEventsOfALongEntryIntoPacketsThatFitATunnel() {
         deliver(bench, batchOf(bench, 100), Integer.MAX_VALUE);
 
-        assertEquals(15, answers.size());
+        assertEquals(2, answers.size());
         assertTrue(answers.stream().allMatch(
             answer -> AeronCluster.SESSION_HEADER_LENGTH + answer.capacity() <= EventPacketWriter.TUNNEL_LENGTH));
         assertEquals(LongStream.rangeClosed(1, 100).boxed().toList(), subjects());
