@@ -109,6 +109,8 @@ class EventPublisherTest {
         accounts();
         fillOffBook();
         final Set<String> all = Arrays.stream(EngineListener.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
+        // These have no event of their own. They change the description in the next one.
+        all.removeAll(Set.of("onOrderRenaming", "onProtectionTriggered"));
         assertEquals(new TreeSet<>(all), told, "not told");
     }
 
