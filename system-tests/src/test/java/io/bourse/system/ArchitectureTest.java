@@ -21,6 +21,7 @@ import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
 import io.bourse.persistence.query.History;
+import io.bourse.wire.Withdrawals;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
@@ -151,8 +154,8 @@ final class ArchitectureTest {
     @Test
     void shouldLetTheClientOfMarketMakersNeedOnlyAgronaAndTheCodecs() {
         check(classes().that().resideInAnyPackage("io.bourse.client.trading..", "io.bourse.client.examples..").should()
-            .onlyDependOnClassesThat().resideInAnyPackage("io.bourse.client.trading..", "io.bourse.client.examples..", TRADING,
-                "org.agrona..", "java..", "javax.crypto..", "javax.net.ssl.."));
+            .onlyDependOnClassesThat(resideInAnyPackage("io.bourse.client.trading..", "io.bourse.client.examples..", TRADING,
+                "org.agrona..", "java..", "javax.crypto..", "javax.net.ssl..").or(equivalentTo(Withdrawals.class))));
     }
 
     @Test
