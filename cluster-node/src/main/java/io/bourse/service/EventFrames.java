@@ -70,6 +70,17 @@ final class EventFrames {
         }
     }
 
+    /** Begins a term of a leader, whose version sets the rules. */
+    void onTerm(final long timestampNs, final int leaderVersion) {
+        engine.raiseRuleLevel(ApplicationVersion.ruleLevel(leaderVersion));
+        final EventFormat firstFormat = ApplicationVersion.firstFormat(leaderVersion);
+        final boolean isNew = epoch == 0;
+        onLogEntry(timestampNs);
+        if (isNew && firstFormat != EventFormat.NULL_VAL) {
+            format = firstFormat;
+        }
+    }
+
     /** The newest format that exists under the rules in force. */
     EventFormat newestFormat() {
         return switch (engine.ruleLevel()) {

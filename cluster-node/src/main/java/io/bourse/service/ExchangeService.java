@@ -235,8 +235,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
             if (timeUnit != TimeUnit.NANOSECONDS) {
                 throw new IllegalStateException("log is stamped in " + timeUnit + ", must be NANOSECONDS");
             }
-            engine.raiseRuleLevel(ApplicationVersion.ruleLevel(appVersion));
-            events.onLogEntry(timestamp);
+            events.onTerm(timestamp, appVersion);
         } catch (final Throwable failure) {
             throw failStop(failure);
         }

@@ -237,8 +237,7 @@ public final class LogReplay implements StateAuditListener {
             }
             case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
                 newTerm.wrap(buffer, body, blockLength, version);
-                engine.raiseRuleLevel(ApplicationVersion.ruleLevel(newTerm.appVersion()));
-                events.onLogEntry(newTerm.timestamp());
+                events.onTerm(newTerm.timestamp(), newTerm.appVersion());
             }
             case ClusterActionRequestDecoder.TEMPLATE_ID -> {
                 action.wrap(buffer, body, blockLength, version);

@@ -1,5 +1,6 @@
 package io.bourse.service;
 
+import io.bourse.config.Version;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
 import io.bourse.engine.oracle.RandomCommands;
@@ -110,6 +111,19 @@ class CompactEventsTest {
         upgraded.engine.raiseRuleLevel(RuleLevel.V0_12);
         assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.NULL_VAL));
         assertEquals(EventFormat.PACKED, ask(upgraded, "admin-1", EventFormat.PACKED));
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = EventFormat.class, names = {"EXPANDED", "COMPACT", "PACKED"})
+    void shouldBeginANewExchangeInTheFormatOfItsFirstLeader(final EventFormat format) {
+        final EventFrames events = new EventFrames(new EventStream(null), new Egress(null));
+        events.engine(new RandomCommands(1, new EventPublisher(events)).engine());
+
+        events.onTerm(1, ApplicationVersion.ofLeader(format));
+        assertEquals(format, events.format());
+        events.onTerm(2, ApplicationVersion.ofLeader(format == EventFormat.COMPACT ? EventFormat.PACKED : EventFormat.COMPACT));
+        assertEquals(format, events.format(), "a later leader changes nothing");
+        assertEquals(Version.TEXT, ApplicationVersion.text(ApplicationVersion.ofLeader(format)));
     }
 
     /** The expanded format has no description for an expiry. */

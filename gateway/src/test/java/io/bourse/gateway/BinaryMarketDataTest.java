@@ -57,7 +57,9 @@ class BinaryMarketDataTest {
 
     @BeforeAll
     static void start() throws Exception {
-        exchange = TestExchange.start("--segment-length", "4", "--event-history", "0", "--housekeeping-interval", "1");
+        // Compact events fill a segment after far fewer orders than packed ones.
+        exchange = TestExchange.start("--segment-length", "4", "--event-history", "0", "--housekeeping-interval", "1",
+            "--first-event-format", "compact");
         exchange.defineAssets("BIN", "QUO");
         exchange.defineMarket("BIN", "QUO");
         gateway = exchange.gateway(2, "--binary-port", "0", "--report-memory", "1", "--binary-requests-per-second", "1000000");

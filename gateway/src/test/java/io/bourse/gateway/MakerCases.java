@@ -43,7 +43,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 abstract class MakerCases {
     private static final String PROTECTION = "117=limits 20001=1000 296=1 302=1 304=1 295=1 299=1";
     private static final int REQUESTS_PER_SECOND = 15;
-    private static final String TRANSACT_TIME = "20260101-00:00:00";
     private static final int ORDERS_AT_ONCE = 500;
     private static final Consumer<LogonEncoder> SELDOM = logon -> logon.heartbeatMs(30_000);
 
@@ -254,11 +253,11 @@ abstract class MakerCases {
         final RestClient taker = exchange.trader("MKA");
         try (RawFixClient maker = new RawFixClient(gateway.fixPort(), user, 1)) {
             maker.logOn("141=Y");
-            maker.send("D", "11=first 55=MKA_MKQ 54=1 40=2 44=99 38=2 60=" + TRANSACT_TIME);
+            maker.send("D", "11=first 55=MKA_MKQ 54=1 40=2 44=99 38=2");
             maker.await("35=8 150=0");
             take(taker, "SELL", "99", "1");
             maker.await("35=8 150=F");
-            maker.send("G", "11=second 41=first 55=MKA_MKQ 54=1 40=2 44=98 38=3 60=" + TRANSACT_TIME);
+            maker.send("G", "11=second 41=first 55=MKA_MKQ 54=1 40=2 44=98 38=3");
             maker.await("35=8 150=5");
         }
         take(taker, "SELL", "98", "2");

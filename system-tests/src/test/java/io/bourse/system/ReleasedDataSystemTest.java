@@ -208,6 +208,8 @@ final class ReleasedDataSystemTest {
             running.awaitReady();
             stored.assertWhole(running, atKill);
             assertServesReleasedGateway(running);
+            assertTrue(present(running, "cluster", "event-format").output().contains("compact"));
+            present(running, "cluster", "event-format", "packed").ok();
             present(running, "snapshot").ok();
             stored.assertTradesOn(running);
             present(running, "cluster", "audit").ok();

@@ -4,6 +4,7 @@ import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
+import io.bourse.node.EventFormats;
 import io.bourse.schema.EventFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,7 +13,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /** Shows or switches the format in which the members record events. */
@@ -40,17 +40,9 @@ public final class EventFormatCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final EventFormat format = switch (wanted) {
-            case null -> EventFormat.NULL_VAL;
-            case "packed" -> EventFormat.PACKED;
-            case "compact" -> EventFormat.COMPACT;
-            case "expanded" -> EventFormat.EXPANDED;
-            default ->
-                throw new ParameterException(
-                    spec.commandLine(), "FORMAT must be packed, compact or expanded, not " + wanted + ".");
-        };
+        final EventFormat format = wantedFormat();
         try (ClusterOperator members = RunFile.connect(target)) {
-            final String name = members.eventFormat(format).name().toLowerCase(Locale.ROOT);
+            final String name = EventFormats.name(members.eventFormat(format));
             if (isInstruction() && !name.equals(wanted)) {
                 throw new StartupException("The rules in force have no " + wanted + " format. Upgrade all members first.");
             }
@@ -58,6 +50,14 @@ public final class EventFormatCommand implements Callable<Integer> {
             return 0;
         } catch (final IllegalStateException | IllegalArgumentException failure) {
             throw new StartupException(failure.getMessage(), failure);
+        }
+    }
+
+    private EventFormat wantedFormat() {
+        try {
+            return EventFormats.parse("FORMAT", wanted);
+        } catch (final IllegalArgumentException unknown) {
+            throw new ParameterException(spec.commandLine(), unknown.getMessage());
         }
     }
 }
