@@ -8,6 +8,7 @@ import io.bourse.media.BackgroundResolver;
 import io.bourse.media.Core;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.GuestSockets;
+import io.bourse.media.ShortSlices;
 import io.bourse.media.WakeableIdleStrategy;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
@@ -77,7 +78,7 @@ public final class AeronTransport implements ClusterTransport {
 
     @Override
     public ThreadFactory threadFactory() {
-        return sharedThread == null ? ClusterTransport.super.threadFactory() : sharedThread;
+        return ShortSlices.of(sharedThread == null ? ClusterTransport.super.threadFactory() : sharedThread);
     }
 
     @Override
