@@ -7,8 +7,6 @@ import io.bourse.deploy.process.LogRotation;
 import io.bourse.deploy.process.LogTail;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.persistence.database.Postgres;
-import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +30,6 @@ public final class Servers implements AutoCloseable {
     private final ServerAddresses former;
     private volatile PostgresServer postgres;
     private volatile RedisServer redis;
-    private volatile HistoryPriority priority;
     private volatile boolean isClosed;
 
     public Servers(final DataFolder folder) {
@@ -65,11 +62,8 @@ public final class Servers implements AutoCloseable {
             folder.pidFile("redis"), port, secrets.redisPasswordFile());
     }
 
-    /** Starts threads that restart a server on its old port if it ends, set priorities, and rotate the log files. */
+    /** Starts a thread that restarts a server on its old port if it ends, and rotates the log files. */
     public void keepRunning() {
-        priority = new HistoryPriority(new Postgres("jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres",
-            PostgresServer.USER, Secrets.read(secrets.postgresPasswordFile())), folder.pidFile("persistence"));
-        priority.start();
         final Thread watch = new Thread(() -> {
             while (!isClosed && Processes.pause(LOOK_INTERVAL_MS)) {
                 restartEnded();
@@ -124,7 +118,6 @@ public final class Servers implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        CloseHelper.close(priority);
         end();
     }
 

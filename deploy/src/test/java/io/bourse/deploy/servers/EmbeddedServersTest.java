@@ -4,7 +4,6 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
-import io.bourse.persistence.Persistence;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.postgresql.PGConnection;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +23,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -58,26 +55,6 @@ class EmbeddedServersTest {
         assertTrue(PostgresServer.running(folder.postgres()).isEmpty());
         try (PostgresServer server = startPostgres()) {
             assertEquals("7", query(server, "select id from kept"));
-        }
-    }
-
-    @Test
-    void shouldGiveOnlyASlowTransactionOfPersistenceTheUsualPriority() throws SQLException {
-        assumeTrue(Files.exists(Path.of("/proc/self/autogroup")), "sessions have no priority here");
-        try (Servers servers = new Servers(folder)) {
-            final PostgresServer server = servers.startPostgres();
-            servers.startRedis();
-            servers.keepRunning();
-            try (Connection writer = connect(server); Connection report = connect(server)) {
-                writer.setClientInfo("ApplicationName", Persistence.APPLICATION_NAME);
-                report.createStatement().execute("begin");
-                awaitNice(writer, 5);
-                writer.createStatement().execute("begin");
-                awaitNice(writer, 0);
-                awaitNice(report, 5);
-                writer.createStatement().execute("commit");
-                awaitNice(writer, 5);
-            }
         }
     }
 
@@ -219,10 +196,5 @@ class EmbeddedServersTest {
 
     private static String url(final PostgresServer server) {
         return new ServerAddresses(server.port(), 0).postgresUrl();
-    }
-
-    private static void awaitNice(final Connection connection, final int nice) throws SQLException {
-        final Path file = Path.of("/proc/" + connection.unwrap(PGConnection.class).getBackendPID() + "/autogroup");
-        assertTrue(Processes.await(() -> assertDoesNotThrow(() -> Files.readString(file)).endsWith(" " + nice + "\n"), 30_000));
     }
 }
