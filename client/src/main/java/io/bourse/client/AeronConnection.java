@@ -55,6 +55,9 @@ public final class AeronConnection implements AutoCloseable {
      */
     private static final long CONDUCTOR_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** A consumer's write that is due, but is not announced by an event, is delayed by up to this time. */
+    private static final long CONSUMER_SLEEP_NS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
+
     /** Null if the driver belongs to somebody else. */
     private final EmbeddedDriver driver;
     private final Aeron aeron;
@@ -136,6 +139,15 @@ public final class AeronConnection implements AutoCloseable {
     /** Creates an idle strategy for an agent with scheduled work, which sleeps for at most the supplied ns. */
     public IdleStrategy idleStrategy(final LongSupplier sleepLimitNs) {
         return agents.waiter(Inputs.ofClient(aeron.clientId()), sleepLimitNs);
+    }
+
+    /**
+     * Creates the idle strategy of a consumer that writes in batches. One that was woken for each event would use several times
+     * the processor time, so it pauses after its work, unless it is behind.
+     */
+    public Waiter batchingWaiter() {
+        return agents.waiter(Inputs.ofClient(aeron.clientId()), () -> CONSUMER_SLEEP_NS_MAX)
+            .batchingWhile(() -> true, Waiting.BATCHING.pauseNs());
     }
 
     /** Wakes the agents that use {@link #idleStrategy()} because there is new work. May be called from any thread. */

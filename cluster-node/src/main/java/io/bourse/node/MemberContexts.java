@@ -21,6 +21,7 @@ import io.bourse.media.DedicatedCores;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
+import io.bourse.media.ShortSlices;
 import io.bourse.media.Waiter;
 import io.bourse.node.SecurityCounters.Refusal;
 import io.bourse.node.election.Leadership;
@@ -55,6 +56,7 @@ final class MemberContexts implements AutoCloseable {
      * for some seconds. A member has three terms in shared memory. A log keeps the length with which it began.
      */
     private static final int LOG_TERM_LENGTH = 8 * 1024 * 1024;
+    private static final long FOLLOWER_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     /** Silence of a gateway after which the cluster closes its session, in ns. */
     static final long SESSION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
     /** How long the first members to start wait for missing ones before they go on as a majority, in ns. */
@@ -117,7 +119,7 @@ final class MemberContexts implements AutoCloseable {
     Archive launchArchive(final EmbeddedDriver driver) {
         final Archive.Context context = archive(driver);
         if (members.durability().fileSyncLevel() > 0 || cores.count() == CORES_MAX) {
-            return Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED)
+            return Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED).threadFactory(ShortSlices.of(Thread::new))
                 .idleStrategySupplier(() -> driver.agents().waiter(Inputs.ofClient(context.aeron().clientId()), cores.at(2))));
         }
         return Archive.launch(context.threadingMode(ArchiveThreadingMode.INVOKER));
@@ -188,13 +190,13 @@ final class MemberContexts implements AutoCloseable {
             .archiveContext(archiveClient(CONSENSUS_RESPONSE_STREAM_ID).idleStrategy(driver.idleStrategy()))
             .clusterId(CLUSTER_ID)
             .clusterMemberId(options.memberId())
-            .appVersion(ApplicationVersion.CURRENT)
+            .appVersion(ApplicationVersion.ofLeader(members.firstEventFormat()))
             .clusterMembers(endpoints.clusterMembers())
             .clusterDir(folder.cluster())
             .ingressChannel("aeron:udp?term-length=64k")
             .logChannel("aeron:udp?term-length=" + Math.min(LOG_TERM_LENGTH, members.housekeeping().segmentLength()))
             .replicationChannel(replicationChannel())
-            .threadFactory(driver.threadFactory(archive.invoker()))
+            .threadFactory(ShortSlices.of(driver.threadFactory(archive.invoker())))
             .idleStrategySupplier(driver::idleStrategy)
             .ingressFragmentLimit(FRAGMENT_LIMIT)
             .logFragmentLimit(FRAGMENT_LIMIT)
@@ -218,8 +220,8 @@ final class MemberContexts implements AutoCloseable {
         final AtomicCounter role = module.context().clusterNodeRoleCounter();
         final Inputs inputs = Inputs.ofClient(aeron.clientId())
             .boundedBy(module.context().logStreamId(), AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID);
-        final Waiter waiter =
-            driver.agents().waiter(inputs, cores.at(1)).batchingWhile(() -> role.get() != Cluster.Role.LEADER.code());
+        final Waiter waiter = driver.agents().waiter(inputs, cores.at(1))
+            .batchingWhile(() -> role.get() != Cluster.Role.LEADER.code(), FOLLOWER_PAUSE_NS);
         return new ClusteredServiceContainer.Context()
             .aeron(aeron)
             .aeronDirectoryName(driver.aeronDirectoryName())
@@ -229,6 +231,7 @@ final class MemberContexts implements AutoCloseable {
             .clusterId(CLUSTER_ID)
             .appVersion(ApplicationVersion.CURRENT)
             .clusterDir(folder.cluster())
+            .threadFactory(ShortSlices.of(Thread::new))
             .idleStrategySupplier(() -> waiter)
             .serviceName(name + "-service");
     }

@@ -5,7 +5,6 @@ import io.bourse.client.ClusterEventSource;
 import io.bourse.client.EventSource;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
-import io.bourse.media.BatchingIdleStrategy;
 import io.bourse.media.EmbeddedDriver.Waiting;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
@@ -58,9 +57,8 @@ public final class MarketData implements AutoCloseable {
             final MarketDataAgent agent =
                 new MarketDataAgent(source, store, options.pastTrades(), SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
             watch.onConnected(agent::onRedisConnected);
-            final AgentRunner runner = new AgentRunner(
-                new BatchingIdleStrategy(MarketDataAgent.POLL_EVENTS_MAX),
-                error -> onError(error, onEnd), null, agent);
+            final AgentRunner runner =
+                new AgentRunner(connection.batchingWaiter(), error -> onError(error, onEnd), null, agent);
             AgentRunner.startOnThread(runner);
             return new MarketData(connection, runner);
         } catch (final RuntimeException e) {

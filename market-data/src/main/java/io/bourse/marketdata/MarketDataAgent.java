@@ -196,8 +196,7 @@ final class MarketDataAgent implements Agent {
         final int events = poll();
         view.clearChanges();
         if (view.isAwaitingSnapshot()) {
-            // Waiting for a piece counts as work, so that the pause between two pieces stays short.
-            return Math.max(1, events);
+            return events;
         }
         // Write only when the view is current: readers that have seen newer books must not receive older ones.
         if (!view.isAtBoundary() || view.eventSequence() == 0 || !feed.isCurrent()) {

@@ -4,8 +4,8 @@ import io.bourse.client.AeronConnection;
 import io.bourse.client.ClusterEventSource;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
-import io.bourse.media.BatchingIdleStrategy;
 import io.bourse.media.EmbeddedDriver.Waiting;
+import io.bourse.media.Waiter;
 import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Migrations;
 import io.bourse.persistence.database.Postgres;
@@ -46,7 +46,9 @@ public final class Persistence implements AutoCloseable {
             () -> Migrations.openMigrated(postgres, APPLICATION_NAME),
             ClusterEventSource.opener(aeron.aeron(), options.endpoints(), key),
             SystemNanoClock.INSTANCE, options.batchEvents(), options.commitIntervalNs(), Layout.LOCK_KEY);
-        runner = new AgentRunner(new BatchingIdleStrategy(PersistenceAgent.POLL_EVENTS_MAX), this::onError, null, agent);
+        final Waiter waiter = aeron.batchingWaiter();
+        agent.afterEachWrite(waiter::wake);
+        runner = new AgentRunner(waiter, this::onError, null, agent);
         AgentRunner.startOnThread(runner, task -> new Thread(task, "persistence"));
     }
 

@@ -56,6 +56,11 @@ public final class AgentGroup {
         return add(new Waiter(inputs, driverWake, sleepNsMax, backlogBytes, sleepLimitNs, Core.SHARED));
     }
 
+    /** The bytes of input at which an agent, or the driver, counts as behind. */
+    int backlogBytes() {
+        return backlogBytes;
+    }
+
     /** Wakes the driver and all agents. May be called from any thread. */
     public void signal() {
         driverWake.run();

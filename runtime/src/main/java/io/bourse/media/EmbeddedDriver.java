@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,8 +38,6 @@ public final class EmbeddedDriver implements AutoCloseable {
     private static final int VAIN_SLEEPS_MAX = 4;
     /** Bytes that a driver moves in a duty cycle for a heartbeat or a status message. Client messages are longer. */
     private static final int HOUSEKEEPING_BYTES_MAX = 48;
-    /** A driver that has moved this many bytes since it last slept is behind, and does not pause. */
-    private static final int BACKLOG_BYTES = 128 * 1024;
     /** Packets that are read from one socket before the other agents of the thread run. */
     private static final int PACKETS_MAX = 64;
     private static final Map<String, EmbeddedDriver> RUNNING = new ConcurrentHashMap<>();
@@ -56,7 +55,8 @@ public final class EmbeddedDriver implements AutoCloseable {
     private boolean hasWorked;
     private boolean hasOverslept;
     private int vainSleeps;
-    private long bytesSinceSleep;
+    private long bytesSincePause;
+    private long behindUntilNs = System.nanoTime();
     private volatile long clockLeadNs;
     private volatile boolean isAsleep;
     private volatile boolean isWoken;
@@ -72,7 +72,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         /** Sleeps, and reads each packet when it arrives. */
         public static final Waiting PROMPT = new Waiting(Core.SHARED, 0);
         /** For consumers that write in batches. */
-        public static final Waiting BATCHING = new Waiting(Core.SHARED, BatchingIdleStrategy.PAUSE_NS_MIN);
+        public static final Waiting BATCHING = new Waiting(Core.SHARED, TimeUnit.MILLISECONDS.toNanos(5));
     }
 
     private EmbeddedDriver(final MediaDriver.Context context, final DriverSockets sockets, final Waiting waiting) {
@@ -282,7 +282,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         final int workCount = callerWorkCount + invokeAttached();
         final boolean hasControlTraffic = commands.haveMoved();
         agents.dispatch(driver.context().countersManager(), hasControlTraffic);
-        bytesSinceSleep += driverBytes;
+        bytesSincePause += driverBytes;
         final boolean isWork = workCount > 0 || driverBytes > HOUSEKEEPING_BYTES_MAX;
         hasWorked |= isWork;
         if (hasControlTraffic || isWork && hasOverslept) {
@@ -297,11 +297,9 @@ public final class EmbeddedDriver implements AutoCloseable {
     }
 
     private void sleep() {
-        if (waiting.pauseNs() > 0 && hasWorked && bytesSinceSleep < BACKLOG_BYTES) {
-            LockSupport.parkNanos(waiting.pauseNs());
-            hasWorked = false;
+        if (waiting.pauseNs() > 0 && hasWorked) {
+            pauseUnlessBehind();
         }
-        bytesSinceSleep = 0;
         final boolean isShort = hasWorked && vainSleeps < VAIN_SLEEPS_MAX;
         isAsleep = true;
         hasOverslept = select(isWoken ? 0 : isShort ? SLEEP_MS_MIN : SLEEP_MS_MAX) == 0 && !isWoken;
@@ -311,6 +309,20 @@ public final class EmbeddedDriver implements AutoCloseable {
         }
         isAsleep = false;
         isWoken = false;
+    }
+
+    /** Flow control delivers a backlog in bursts, so the driver counts as behind for twice the length of a pause after each. */
+    private void pauseUnlessBehind() {
+        final long nowNs = System.nanoTime();
+        if (bytesSincePause >= agents.backlogBytes()) {
+            behindUntilNs = nowNs + 2 * waiting.pauseNs();
+            bytesSincePause = 0;
+        }
+        if (nowNs - behindUntilNs >= 0) {
+            LockSupport.parkNanos(waiting.pauseNs());
+            bytesSincePause = 0;
+            hasWorked = false;
+        }
     }
 
     private int select(final long timeoutMs) {

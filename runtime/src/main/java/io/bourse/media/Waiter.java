@@ -14,7 +14,6 @@ import java.util.function.LongSupplier;
 public final class Waiter implements WakeableIdleStrategy {
     /** Shortest sleep, in ns. Also the resolution of a selector. */
     static final long SLEEP_NS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long BATCH_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     final Inputs inputs;
     private final Runnable driverWake;
@@ -23,6 +22,7 @@ public final class Waiter implements WakeableIdleStrategy {
     private final long sleepNsMax;
     private final int backlogBytes;
     private BooleanSupplier isBatching = () -> false;
+    private long pauseNs;
     private boolean isPauseDue;
     private long sleepNs = SLEEP_NS_MIN;
     private boolean hasOutput;
@@ -43,8 +43,12 @@ public final class Waiter implements WakeableIdleStrategy {
         this.core = core;
     }
 
-    /** Makes the agent pause after its work while a condition holds, so that it finds a batch. A spinning one does not. */
-    public Waiter batchingWhile(final BooleanSupplier condition) {
+    /**
+     * Makes the agent pause after its work while a condition holds, so that it finds a batch. A backlog ends the pause, and a
+     * spinning agent makes none.
+     */
+    public Waiter batchingWhile(final BooleanSupplier condition, final long lengthNs) {
+        pauseNs = lengthNs;
         isBatching = condition;
         return this;
     }
@@ -96,7 +100,7 @@ public final class Waiter implements WakeableIdleStrategy {
             isPauseDue = false;
             pauser = Thread.currentThread();
             if (inputPosition < pauseEndPosition) {
-                LockSupport.parkNanos(BATCH_PAUSE_NS);
+                LockSupport.parkNanos(pauseNs);
             }
             pauser = null;
         }

@@ -70,7 +70,8 @@ final class AgentGroupTest {
             EmbeddedDriver.launch(driverContext().mtuLength(2_048).initialWindowLength(4 * MESSAGE.capacity()));
         resources.push(driver);
         final Aeron aeron = connect(driver);
-        final IdleStrategy idle = driver.agents().waiter(Inputs.ofClient(aeron.clientId())).batchingWhile(() -> isBatching);
+        final IdleStrategy idle = driver.agents().waiter(Inputs.ofClient(aeron.clientId()))
+            .batchingWhile(() -> isBatching, TimeUnit.MILLISECONDS.toNanos(20));
         final Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
         while (subscription.tryResolveChannelEndpointPort() == null) {
             idle.idle(0);

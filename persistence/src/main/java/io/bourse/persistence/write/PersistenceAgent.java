@@ -55,7 +55,7 @@ public final class PersistenceAgent implements Agent {
     static final long INCOMPLETE_COMMAND_NS_MAX = TimeUnit.SECONDS.toNanos(2);
     /** Maximum size of a batch, at which it is committed even if its last command is incomplete. */
     public static final int BATCH_EVENTS_MAX = 256 * 1024;
-    public static final int POLL_EVENTS_MAX = 256;
+    static final int POLL_EVENTS_MAX = 256;
     /** Interval at which {@code complete_until_ns} is moved while there are no events. */
     static final long QUIET_WRITE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /** Maximum time to wait for a running write when the agent stops; then the connection is closed. */
@@ -90,6 +90,7 @@ public final class PersistenceAgent implements Agent {
     private EventBatch otherBatch = new EventBatch(custody);
     /** Result of the current write: whether the checkpoint had the expected value. Null if no write is running. */
     private Future<Boolean> write;
+    private Runnable onWritten = () -> { };
     private State state = State.DISCONNECTED;
     private String announced = "";
     private Connection connection;
@@ -121,6 +122,11 @@ public final class PersistenceAgent implements Agent {
         retryAtNs = clock.nanoTime();
         writeBeganNs = retryAtNs;
         sizeDueNs = retryAtNs;
+    }
+
+    /** Sets what the writer thread runs when a write has ended. It lets an agent with a full batch go on at once. */
+    public void afterEachWrite(final Runnable action) {
+        onWritten = action;
     }
 
     /** Whether the events up to this one are committed, and no write is running. For the thread of the agent. */
@@ -227,10 +233,8 @@ public final class PersistenceAgent implements Agent {
         }
         final int targetEvents = batch.from().eventSequence() < carefulThroughSequence ? 1 : batchEvents;
         final boolean wasEmpty = batch.size() == 0;
-        final int limit = pollLimit(targetEvents, nowNs);
-        final int events = source.poll(limit);
-        // While polling event by event for the end of a command, report more work: that event is usually available already.
-        workCount += limit == 1 && events == 1 ? POLL_EVENTS_MAX : events;
+        final int events = source.poll(pollLimit(targetEvents, nowNs));
+        workCount += events;
         if (events > 0) {
             pacer.onEvents(nowNs);
         }
@@ -287,6 +291,7 @@ public final class PersistenceAgent implements Agent {
             }
             return isMoved;
         });
+        writer.execute(onWritten);
         changeBatches();
         batch.begin(full.to());
     }
