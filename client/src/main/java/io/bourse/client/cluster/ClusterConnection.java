@@ -106,6 +106,10 @@ final class ClusterConnection implements AutoCloseable {
             flush() && (batch.add(message, offset, length) || session.offer(message, offset, length));
     }
 
+    boolean hasWaiting() {
+        return !batch.isEmpty();
+    }
+
     /** Sends the waiting messages as one entry of the log. Returns false if they have to wait longer. */
     boolean flush() {
         if (!batch.isEmpty() && isOpen() && session.offer(batch.buffer(), batch.offset(), batch.length())) {

@@ -17,6 +17,7 @@ import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,8 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private final ReplyAdapter replies = new ReplyAdapter(this);
     private final SessionPublisher publisher;
     private final PieceRequester.Sender pieceSender;
+    private final BatchPacer pacer = new BatchPacer();
+    private final IdleStrategy waiter;
     private ClientSessionListener clientSessions;
     private BooleanSupplier isSnapshotWanted = () -> false;
 
@@ -83,7 +86,8 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         final long gatewayEpoch,
         final NanoClock clock,
         final RequestQueue queue,
-        final EventFollower follower) {
+        final EventFollower follower, final IdleStrategy waiter) {
+        this.waiter = waiter;
         this.gatewayId = gatewayId;
         this.gatewayEpoch = gatewayEpoch;
         this.clock = clock;
@@ -135,7 +139,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
                 case RECOVERING -> recovering();
                 case ACTIVE -> active();
             };
-            connection.flush();
+            sendBatch();
         } catch (final AgentTerminationException termination) {
             throw termination;
         } catch (final RuntimeException failure) {
@@ -241,6 +245,21 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     // ---- what the states share
+
+    private void sendBatch() {
+        if (!connection.hasWaiting()) {
+            return;
+        }
+        if (!pacer.isDue(tracker.answeredSequenceMax(), nowNs)) {
+            // The next sleep is then short, in case no response ends it.
+            waiter.reset();
+            return;
+        }
+        final boolean isSent = connection.flush();
+        if (isSent) {
+            pacer.onSent(tracker.sentSequenceMax(), nowNs);
+        }
+    }
 
     private int pollSession() {
         final int workCount = connection.pollEgress();

@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class Transport implements ClusterTransport {
     /** The longest sleep of an agent without input. */
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(25);
+    private static final long SHORT_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final double LIVE_LOSS_SHARE = 0.2;
     /** The simulated books are small. They take several pieces all the same, so that orders and faults come between them. */
     private static final int PIECE_ENTRIES_MAX = 3;
@@ -110,6 +111,7 @@ public final class Transport implements ClusterTransport {
     private final class Sleeper implements WakeableIdleStrategy {
         private Thread thread;
         private boolean isWoken;
+        private long sleepNs = IDLE_NS;
 
         @Override
         public void wake() {
@@ -131,15 +133,16 @@ public final class Transport implements ClusterTransport {
         public void idle() {
             if (!isWoken) {
                 thread = Thread.currentThread();
-                host.park(IDLE_NS);
+                host.park(sleepNs);
                 thread = null;
             }
+            sleepNs = IDLE_NS;
             isWoken = false;
         }
 
         @Override
         public void reset() {
-            // Every sleep is equally long.
+            sleepNs = SHORT_IDLE_NS;
         }
     }
 
