@@ -42,12 +42,12 @@ public final class OrderDescriptions {
 
     /** Stores the description that was encoded, and returns the offset behind it. */
     public int store(final byte[] stored, final int offset) {
-        return WordPacking.pack(plain, 0, PLAIN_LENGTH, 0, 0, stored, offset);
+        return WordPacking.pack(plain.byteArray(), 0, PLAIN_LENGTH, 0, 0, stored, offset);
     }
 
     /** Reads a stored description. The result is valid until the next call. */
     public OrderDescriptionDecoder read(final DirectBuffer buffer, final int offset) {
-        WordPacking.unpack(buffer, offset, plain, 0, PLAIN_LENGTH, 0, 0);
+        WordPacking.unpack(buffer, offset, plain.byteArray(), 0, PLAIN_LENGTH, 0, 0);
         return decoder;
     }
 

@@ -44,8 +44,8 @@ final class RecordPacking {
             packed[next] = (byte) templateId;
             packed[next + 1] = (byte) (isLong ? length | ~LOW_MASK : length);
             packed[next + 2] = (byte) (length >> LOW_BITS);
-            next = WordPacking.pack(
-                plain, prefix + PREFIX_LENGTH, length, offsets[templateId], lengths[templateId], packed, next + (isLong ? 3 : 2));
+            next = WordPacking.pack(plain.byteArray(), prefix + PREFIX_LENGTH, length, offsets[templateId], lengths[templateId],
+                packed, next + (isLong ? 3 : 2));
             remember(templateId, prefix + PREFIX_LENGTH, length);
         }
         return next;
@@ -65,7 +65,7 @@ final class RecordPacking {
             }
             plain.putInt(prefix, templateId << Short.SIZE | length, ByteOrder.LITTLE_ENDIAN);
             next = WordPacking.unpack(
-                packed, next + (isLong ? 3 : 2), plain, offset, length, offsets[templateId], lengths[templateId]);
+                packed, next + (isLong ? 3 : 2), plain.byteArray(), offset, length, offsets[templateId], lengths[templateId]);
             remember(templateId, offset, length);
             prefix = offset + length;
         }
