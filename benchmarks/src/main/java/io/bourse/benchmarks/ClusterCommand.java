@@ -13,11 +13,11 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -55,8 +55,8 @@ final class ClusterCommand implements Callable<Integer> {
     private String durability;
 
     @Option(names = "--subjects", split = ",", paramLabel = "NAME", defaultValue = "echo,members,everything,binary,pipelined",
-        description = "What to measure; there are also live, wide, passive, makers, loops, release, spinning_echo and " +
-            "spinning. Default: ${DEFAULT-VALUE}")
+        description = "What to measure; there are also live, wide, passive, makers, ten_makers, loops, release, " +
+            "spinning_echo and spinning. Default: ${DEFAULT-VALUE}")
     private List<ClusterSubject> subjects;
 
     @Option(names = "--json", description = "Print one JSON object on standard output, progress on standard error.")
@@ -72,7 +72,7 @@ final class ClusterCommand implements Callable<Integer> {
         description = "A built source tree for the subject release. No subject then uses the startup cache.")
     private Path release;
 
-    @Option(names = "--together", description = "Keep the subjects binary and release running, and let them take the load in " +
+    @Option(names = "--together", description = "Keep release and one other subject running, and let them take its load in " +
         "turns. Each run is then one turn of both, so a change in the speed of the host affects them alike.")
     private boolean isTogether;
 
@@ -89,6 +89,7 @@ final class ClusterCommand implements Callable<Integer> {
             throw new BenchException("the subject release and the option --release need each other");
         }
         if (isTogether) {
+            subjects = subjects.stream().distinct().sorted(Comparator.comparing(ClusterSubject.RELEASE::equals)).toList();
             requirePair();
         }
         if (!isUncached && release == null) {
@@ -122,8 +123,9 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     private void requirePair() {
-        if (!Set.copyOf(subjects).equals(Set.of(ClusterSubject.BINARY, ClusterSubject.RELEASE))) {
-            throw new BenchException("--together needs --subjects binary,release");
+        if (subjects.size() != 2 || subjects.getLast() != ClusterSubject.RELEASE || !subjects.getFirst().isBinary()) {
+            throw new BenchException("--together needs a subject of the binary protocol and release, such as --subjects " +
+                "binary,release");
         }
         if (sustainSeconds > 0) {
             throw new BenchException("--sustain is not possible with --together");
@@ -139,7 +141,7 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     private Results measure(final ClusterSubject subject) throws IOException, InterruptedException {
-        try (RunningSubject running = new RunningSubject(subject)) {
+        try (RunningSubject running = new RunningSubject(subject, subject)) {
             final ClusterMeasurement measurement = start(running);
             if (subject == ClusterSubject.BINARY) {
                 measurement.cold();
@@ -147,7 +149,11 @@ final class ClusterCommand implements Callable<Integer> {
             measurement.warmUp(TimeUnit.SECONDS.toNanos(warmUpSeconds));
             measurement.highest();
             measurement.latency();
-            measurement.otherLatencies();
+            measurement.quietLatency();
+            measurement.fastLatency();
+            if (subject.hasPersistence()) {
+                measurement.backlog();
+            }
             if (sustainSeconds > 0 && subject.hasPersistence()) {
                 measurement.sustained(TimeUnit.SECONDS.toNanos(sustainSeconds));
             }
@@ -160,8 +166,8 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     private void measureTogether(final BiConsumer<ClusterSubject, Results> collector) throws IOException, InterruptedException {
-        try (RunningSubject own = new RunningSubject(ClusterSubject.BINARY);
-            RunningSubject other = new RunningSubject(ClusterSubject.RELEASE)) {
+        try (RunningSubject own = new RunningSubject(subjects.getFirst(), subjects.getFirst());
+            RunningSubject other = new RunningSubject(ClusterSubject.RELEASE, subjects.getFirst())) {
             final Map<RunningSubject, ClusterMeasurement> pair = new LinkedHashMap<>();
             for (final RunningSubject running : List.of(own, other)) {
                 pair.put(running, start(running));
@@ -174,6 +180,7 @@ final class ClusterCommand implements Callable<Integer> {
                     final ClusterMeasurement measurement = pair.get(running);
                     measurement.highest();
                     measurement.latency();
+                    measurement.fastLatency();
                     measurement.settle();
                     running.idle();
                     collector.accept(running.subject(), measurement.results());
@@ -185,6 +192,6 @@ final class ClusterCommand implements Callable<Integer> {
     private ClusterMeasurement start(final RunningSubject running) throws IOException, InterruptedException {
         final ClusterProcesses processes = ClusterProcesses.start(running.subject(), durability, jvmOptions, release);
         final LoadGenerator load = running.connect(processes);
-        return new ClusterMeasurement(running.subject(), processes, load, window, TimeUnit.SECONDS.toNanos(seconds));
+        return new ClusterMeasurement(running, processes, load, window, TimeUnit.SECONDS.toNanos(seconds));
     }
 }

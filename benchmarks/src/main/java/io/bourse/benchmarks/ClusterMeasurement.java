@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
 
 /** The measurements of one start of a subject. A figure that a subject does not have is absent. */
 final class ClusterMeasurement {
@@ -36,6 +37,7 @@ final class ClusterMeasurement {
 
     private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
     private final Map<String, PerMessage> cpuByRole = new LinkedHashMap<>();
+    private final RunningSubject running;
     private final ClusterSubject subject;
     private final ClusterProcesses processes;
     private final LoadGenerator load;
@@ -44,9 +46,10 @@ final class ClusterMeasurement {
     private double coldP50Us;
     private Histogram latencyNs;
 
-    ClusterMeasurement(final ClusterSubject subject, final ClusterProcesses processes, final LoadGenerator load, final int window,
+    ClusterMeasurement(final RunningSubject running, final ClusterProcesses processes, final LoadGenerator load, final int window,
         final long durationNs) {
-        this.subject = subject;
+        this.running = running;
+        subject = running.subject();
         this.processes = processes;
         this.load = load;
         this.window = window;
@@ -81,15 +84,21 @@ final class ClusterMeasurement {
     void highest() throws IOException {
         settle();
         final long bytesBefore = subject.hasPersistence() ? ExchangeAddress.of(processes.data()).databaseBytes() : 0;
+        final long eventBytesBefore = subject.hasGateway() ? running.eventBytes() : 0;
         final Map<String, ProcessorTime> before = processes.processorTimes();
+        final MachineCounts machine = MachineCounts.read();
         final LoadResult result = load.withWindow(window, durationNs);
         final long endNs = System.nanoTime();
         awaitStored();
+        figures.put(Figure.RATE_IDLE, MachineCounts.read().idlePercentSince(machine));
         figures.put(Figure.STORED_RATE, result.answered() / (result.seconds() + (System.nanoTime() - endNs) / 1e9));
         processes.processorTimes().forEach((role, time) -> cpuByRole.put(role, time.since(before.get(role), result.answered())));
         if (subject.hasPersistence()) {
             final double addedBytes = ExchangeAddress.of(processes.data()).databaseBytes() - bytesBefore;
             figures.put(Figure.STORED_BYTES, addedBytes / result.answered());
+        }
+        if (subject.hasGateway()) {
+            figures.put(Figure.EVENT_BYTES, (double) (running.eventBytes() - eventBytesBefore) / result.answered());
         }
         final double cpuUs = cpuByRole.values().stream().mapToDouble(PerMessage::totalUs).sum();
         figures.put(Figure.CPU_WITH_LOAD, cpuUs);
@@ -103,7 +112,9 @@ final class ClusterMeasurement {
     /** Measures the latency at 1,000 messages per second. */
     void latency() throws IOException {
         settle();
+        final MachineCounts before = MachineCounts.read();
         final LoadResult slow = load.atRate(SLOW_RATE, durationNs);
+        figures.put(Figure.IDLE, MachineCounts.read().idlePercentSince(before));
         final List<Double> p99sUs = slow.windowsNs().stream().map(each -> each.getValueAtPercentile(99) / 1e3).sorted().toList();
         latencyNs = slow.latencyNs();
         figures.put(Figure.WINDOW_P99, p99sUs.get(p99sUs.size() / 2));
@@ -116,7 +127,7 @@ final class ClusterMeasurement {
         }
     }
 
-    void otherLatencies() throws IOException {
+    void quietLatency() throws IOException {
         settle();
         final MachineCounts before = MachineCounts.read();
         final LoadResult quiet = load.atRate(QUIET_RATE, durationNs);
@@ -124,7 +135,15 @@ final class ClusterMeasurement {
         figures.put(Figure.QUIET_P50, quiet.percentileUs(50));
         figures.put(Figure.FLUSHES, (double) (after.diskFlushes() - before.diskFlushes()) / quiet.answered());
         figures.put(Figure.SWITCHES, (after.contextSwitches() - before.contextSwitches()) / quiet.seconds());
+        figures.put(Figure.QUIET_IDLE, after.idlePercentSince(before));
+    }
+
+    void fastLatency() throws IOException {
+        final MachineCounts before = MachineCounts.read();
         final LoadResult fast = load.atRate(FAST_RATE, durationNs);
+        figures.put(Figure.FAST_IDLE, MachineCounts.read().idlePercentSince(before));
+        figures.remove(Figure.FAST_P50);
+        figures.remove(Figure.FAST_P99);
         // Otherwise the latencies are those of a growing queue.
         if (fast.isRateReached()) {
             figures.put(Figure.FAST_P50, fast.percentileUs(50));
@@ -132,11 +151,48 @@ final class ClusterMeasurement {
         }
     }
 
+    /** Sends at the highest rate while both consumers are stopped, and then lets each catch up alone. */
+    void backlog() throws IOException {
+        settle();
+        final LoadResult made;
+        processes.signal("persistence", "STOP");
+        processes.signal("market-data", "STOP");
+        try {
+            made = load.withWindow(window, durationNs);
+            awaitDisk();
+            figures.put(Figure.BACKLOG_RATE, made.rate());
+            catchUp("market-data", made, Figure.MARKET_DATA_RATE, Figure.MARKET_DATA_IDLE);
+            catchUp("persistence", made, Figure.PERSISTENCE_RATE, Figure.PERSISTENCE_IDLE);
+        } finally {
+            processes.signal("persistence", "CONT");
+            processes.signal("market-data", "CONT");
+        }
+        figures.put(Figure.BACKLOG_RATIO,
+            Math.min(figures.get(Figure.MARKET_DATA_RATE), figures.get(Figure.PERSISTENCE_RATE)) / made.rate());
+    }
+
+    /** The first quarter is not timed, because a consumer that was stopped has to connect again. */
+    private void catchUp(final String consumer, final LoadResult made, final Figure rate, final Figure idle) throws IOException {
+        final ToLongFunction<JsonNode> sequence =
+            health -> health.path(consumer.replace('-', '_')).path("event_sequence").asLong();
+        final long first = sequence.applyAsLong(processes.health());
+        final long last = newestSequence();
+        processes.signal(consumer, "CONT");
+        final long timedFrom = awaitSequence(sequence, first + (last - first) / 4);
+        final MachineCounts before = MachineCounts.read();
+        awaitSequence(sequence, last);
+        final MachineCounts after = MachineCounts.read();
+        final double timedShare = (double) Math.max(0, last - timedFrom) / (last - first);
+        figures.put(rate, timedShare * made.answered() * SECOND_NS / (after.timeNs() - before.timeNs()));
+        figures.put(idle, after.idlePercentSince(before));
+    }
+
     /** Sends at 80 % of the highest stored rate, however far the consumers fall behind. */
     void sustained(final long lengthNs) throws IOException {
         settle();
         final double perNs = SUSTAINED_SHARE * figures.get(Figure.STORED_RATE) / SECOND_NS;
         final Deque<Step> unstored = new ArrayDeque<>();
+        final MachineCounts before = MachineCounts.read();
         final long startNs = System.nanoTime();
         long answered = 0;
         long lagNsMax = 0;
@@ -151,10 +207,11 @@ final class ClusterMeasurement {
             unstored.removeIf(step -> step.eventSequence <= storedSequence(health));
         }
         figures.put(Figure.SUSTAINED_RATE, answered * 1e9 / (System.nanoTime() - startNs));
+        figures.put(Figure.SUSTAINED_IDLE, MachineCounts.read().idlePercentSince(before));
         figures.put(Figure.SUSTAINED_LAG, lagNsMax / 1e6);
     }
 
-    /** To be called after {@link #otherLatencies}. */
+    /** To be called after {@link #quietLatency}. */
     void signedRest(final LoadGenerator rest, final long warmUpNs) {
         rest.atRate(SLOW_RATE, warmUpNs);
         figures.put(Figure.SIGNED_REST, rest.atRate(QUIET_RATE, durationNs).percentileUs(50) / figures.get(Figure.QUIET_P50));
@@ -174,6 +231,10 @@ final class ClusterMeasurement {
     /** Waits for the stores, the snapshots and the page cache, so that a phase pays only for its own work. */
     void settle() throws IOException {
         awaitStored();
+        awaitDisk();
+    }
+
+    private void awaitDisk() throws IOException {
         final long startNs = System.nanoTime();
         final Process sync = new ProcessBuilder("sync").start();
         while (sync.isAlive() || processes.isWritingSnapshot()) {
@@ -185,17 +246,27 @@ final class ClusterMeasurement {
     }
 
     private void awaitStored() {
-        if (!subject.hasPersistence()) {
-            return;
+        if (subject.hasPersistence()) {
+            awaitSequence(ClusterMeasurement::storedSequence, newestSequence());
         }
+    }
+
+    private long newestSequence() {
+        return processes.health().path("event_sequence").asLong();
+    }
+
+    /** Returns the first value of a sequence that is at least the wanted one. */
+    private long awaitSequence(final ToLongFunction<JsonNode> sequence, final long wanted) {
         final long startNs = System.nanoTime();
-        final long wanted = processes.health().path("event_sequence").asLong();
-        while (storedSequence(processes.health()) < wanted) {
+        long reached = sequence.applyAsLong(processes.health());
+        while (reached < wanted) {
             if (System.nanoTime() - startNs > CATCH_UP_TIMEOUT_NS) {
                 throw new BenchException("the consumers do not catch up");
             }
             pause();
+            reached = sequence.applyAsLong(processes.health());
         }
+        return reached;
     }
 
     private void pause() {

@@ -5,6 +5,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.JvmCommand;
+import io.bourse.deploy.process.Processes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,6 +83,10 @@ final class ClusterProcesses implements AutoCloseable {
     boolean isWritingSnapshot() {
         return processes.entrySet().stream().filter(each -> each.getKey().startsWith("member-"))
             .anyMatch(each -> each.getValue().children().findAny().isPresent());
+    }
+
+    void signal(final String role, final String name) {
+        Processes.signal(processes.get(role), name);
     }
 
     /** File with the key of the cluster. */

@@ -36,13 +36,13 @@ final class ClusterReport {
             row(out, figure.title, run -> run.figures().get(figure),
                 run -> figure.isCompared ? run.figures().get(compared) : null);
         }
-        out.printf("%n%-15s%-17s%14s%15s  %-18s%14s%24s%n", "subject", "role", "us per message", "to the load's",
-            "busiest thread", "us per message", "calculated ceiling, /s");
+        out.printf("%n%-15s%-17s%14s%15s  %-18s%14s%n", "subject", "role", "us per message", "to the load's",
+            "busiest thread", "us per message");
         runs.keySet().forEach(subject -> roles(subject).forEach((role, cpu) ->
-            out.printf(Locale.ROOT, "%-15s%-17s%14.1f%15.2f  %-18s%14.1f%,24.0f%n", subject.text(), role, cpu.totalUs(),
-                relativeCpu(subject, role), cpu.busiestThread(), cpu.busiestUs(), 1e6 / cpu.busiestUs())));
+            out.printf(Locale.ROOT, "%-15s%-17s%14.1f%15.2f  %-18s%14.1f%n", subject.text(), role, cpu.totalUs(),
+                relativeCpu(subject, role), cpu.busiestThread(), cpu.busiestUs())));
         if (hasPair()) {
-            out.printf("%n%-48s%8s%8s%8s%n", "binary to release, within a run", "median", "lowest", "highest");
+            out.printf("%n%-48s%8s%8s%8s%n", partner().text() + " to release, within a run", "median", "lowest", "highest");
             toRelease().forEach((title, ratio) ->
                 out.printf(Locale.ROOT, "%-48s%8.2f%8.2f%8.2f%n", title, ratio.median(), ratio.lowest(), ratio.highest()));
         }
@@ -73,20 +73,29 @@ final class ClusterReport {
             roles(subject).keySet().forEach(role -> relative.put(role, relativeCpu(subject, role)));
         }
         if (hasPair()) {
-            report.set("binaryToRelease", new ObjectMapper().valueToTree(toRelease()));
+            report.set(partner().text() + "ToRelease", new ObjectMapper().valueToTree(toRelease()));
         }
         return report;
     }
 
     private boolean hasPair() {
-        return runs.keySet().containsAll(List.of(ClusterSubject.BINARY, ClusterSubject.RELEASE));
+        return runs.keySet().containsAll(List.of(partner(), ClusterSubject.RELEASE));
+    }
+
+    /** The subject that is compared with the release. */
+    private ClusterSubject partner() {
+        return runs.keySet().stream().filter(subject -> subject.isBinary() && subject != ClusterSubject.RELEASE).sorted()
+            .findFirst().orElse(ClusterSubject.BINARY);
     }
 
     private Map<String, Ratio> toRelease() {
         final Map<String, Ratio> ratios = new LinkedHashMap<>();
         ratios.put("rate until stored", toRelease(run -> run.figures().get(Figure.STORED_RATE)));
         ratios.put("p50 at 1,000/s", toRelease(run -> run.figures().get(Figure.P50)));
-        for (final String role : roles(ClusterSubject.BINARY).keySet()) {
+        ratios.put("p99 at 1,000/s", toRelease(run -> run.figures().getOrDefault(Figure.P99, Double.NaN)));
+        // A build that has not reached the rate counts as infinitely slow.
+        ratios.put("p50 at 10,000/s", toRelease(run -> run.figures().getOrDefault(Figure.FAST_P50, Double.POSITIVE_INFINITY)));
+        for (final String role : roles(partner()).keySet()) {
             ratios.put("CPU of " + role, toRelease(run -> run.cpuByRole().get(role).totalUs()));
             ratios.put("CPU of " + role + " to the load's", toRelease(run -> relativeCpu(run, role)));
         }
@@ -94,7 +103,7 @@ final class ClusterReport {
     }
 
     private Ratio toRelease(final Function<Results, Double> figure) {
-        final List<Results> own = runs.get(ClusterSubject.BINARY);
+        final List<Results> own = runs.get(partner());
         final List<Results> other = runs.get(ClusterSubject.RELEASE);
         final List<Double> sorted =
             IntStream.range(0, own.size()).mapToObj(i -> figure.apply(own.get(i)) / figure.apply(other.get(i))).sorted().toList();

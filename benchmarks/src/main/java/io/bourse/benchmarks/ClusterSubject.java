@@ -21,9 +21,11 @@ enum ClusterSubject {
     PASSIVE,
     /** Like binary, with the amends and quotes of market makers. */
     MAKERS,
+    /** Like makers, on ten connections. */
+    TEN_MAKERS,
     /** Like binary, with the four event loops of a gateway on a larger host. */
     LOOPS,
-    /** Like binary, with the exchange of another build. */
+    /** The exchange of another build, with the load of binary or of the subject that runs together with it. */
     RELEASE,
     /** Everything, with 200 markets and 10,000 accounts instead of one and 100. */
     WIDE,
@@ -47,7 +49,7 @@ enum ClusterSubject {
 
     /** Whether the load goes through the gateway. */
     boolean isBinary() {
-        return EnumSet.of(BINARY, PIPELINED, PASSIVE, MAKERS, LOOPS, RELEASE, SPINNING).contains(this);
+        return EnumSet.of(BINARY, PIPELINED, PASSIVE, MAKERS, TEN_MAKERS, LOOPS, RELEASE, SPINNING).contains(this);
     }
 
     int memberCount() {
@@ -61,7 +63,7 @@ enum ClusterSubject {
     int accountCount() {
         return switch (this) {
             case WIDE -> 10_000;
-            case PIPELINED -> 10;
+            case PIPELINED, TEN_MAKERS -> 10;
             default -> 100;
         };
     }

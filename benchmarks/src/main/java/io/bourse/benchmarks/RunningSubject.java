@@ -1,12 +1,14 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.AeronConnection;
+import io.bourse.client.ClusterOperator;
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.OperatorRequests.InstrumentDefinition;
 import io.bourse.client.cluster.OperatorRequests.PriceBand;
 import io.bourse.config.ClusterKey;
+import io.bourse.config.PrincipalKey;
 import io.bourse.schema.InstrumentState;
 import io.bourse.tools.load.BinaryLoadClient;
 import io.bourse.tools.load.ClusterLoadClient;
@@ -37,6 +39,7 @@ final class RunningSubject implements AutoCloseable {
     private static final long POLL_INTERVAL_MS = 200;
 
     private final ClusterSubject subject;
+    private final ClusterSubject flow;
     private ClusterProcesses processes;
     private AeronConnection aeron;
     private LoadMarket traded;
@@ -44,7 +47,9 @@ final class RunningSubject implements AutoCloseable {
     private LoadGenerator load;
     private ScheduledExecutorService heartbeats;
 
-    RunningSubject(final ClusterSubject subject) {
+    /** @param flow the subject whose requests and connections it gets */
+    RunningSubject(final ClusterSubject subject, final ClusterSubject flow) {
+        this.flow = flow;
         this.subject = subject;
     }
 
@@ -57,16 +62,23 @@ final class RunningSubject implements AutoCloseable {
         processes = started;
         aeron = AeronConnection.connect(null, processes.endpoints());
         final ClusterKey key = ClusterKey.readOrCreate(processes.keyFile());
-        final Market market = subject.isEcho() ? new Market(new int[0], new long[subject.accountCount()]) : openMarkets(key);
+        final Market market = subject.isEcho() ? new Market(new int[0], new long[flow.accountCount()]) : openMarkets(key);
         if (subject.isBinary()) {
             traded = awaitMarket();
-            client = new BinaryLoadClient(traded, traded.newUsers(subject.accountCount()));
+            client = new BinaryLoadClient(traded, traded.newUsers(flow.accountCount()));
         } else {
             client = new ClusterLoadClient(aeron, processes.endpoints(), LOAD_GATEWAY_ID,
                 key.principal("gw-" + LOAD_GATEWAY_ID), market.instrumentIds(), market.accountIds());
         }
-        load = new LoadGenerator(client, mix(subject.accountCount()));
+        load = new LoadGenerator(client, mix(flow.accountCount()));
         return load;
+    }
+
+    /** The bytes of events that a member has recorded. */
+    long eventBytes() throws IOException {
+        final PrincipalKey key = ClusterKey.readOrCreate(processes.keyFile()).principal("gw-" + SETUP_GATEWAY_ID);
+        return ClusterOperator.members(aeron, processes.endpoints(), key).stream()
+            .mapToLong(ClusterOperator.MemberAnswer::eventPosition).max().orElseThrow();
     }
 
     /** Replaces the binary client by one that signs REST requests. */
@@ -93,10 +105,10 @@ final class RunningSubject implements AutoCloseable {
     }
 
     private RequestMix mix(final int accountCount) {
-        if (subject == ClusterSubject.MAKERS) {
+        if (flow == ClusterSubject.MAKERS || flow == ClusterSubject.TEN_MAKERS) {
             return new MakerMix(accountCount, MIDDLE_TICKS, 1, accountCount);
         }
-        return new OrderMix(50, subject == ClusterSubject.PASSIVE ? 1 : 10, accountCount, MIDDLE_TICKS, 1, accountCount);
+        return new OrderMix(50, flow == ClusterSubject.PASSIVE ? 1 : 10, accountCount, MIDDLE_TICKS, 1, accountCount);
     }
 
     private Market openMarkets(final ClusterKey key) {
@@ -112,7 +124,7 @@ final class RunningSubject implements AutoCloseable {
                     i == 0 ? SYMBOL : "LOAD" + i + "_QUOTE", base, quote, 100, 100_000_000, 1, 1_000_000, 1_000_000, 1,
                     Long.MAX_VALUE / 4, 200, 500, 0, InstrumentState.TRADING, PriceBand.NONE))).subjectId();
             }
-            return new Market(instrumentIds, LoadAccounts.open(requests, subject.accountCount(), base, quote));
+            return new Market(instrumentIds, LoadAccounts.open(requests, flow.accountCount(), base, quote));
         }
     }
 
