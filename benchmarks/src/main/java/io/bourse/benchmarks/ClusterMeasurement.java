@@ -86,11 +86,11 @@ final class ClusterMeasurement {
         final long bytesBefore = subject.hasPersistence() ? ExchangeAddress.of(processes.data()).databaseBytes() : 0;
         final long eventBytesBefore = subject.hasGateway() ? running.eventBytes() : 0;
         final Map<String, ProcessorTime> before = processes.processorTimes();
-        final MachineCounts machine = MachineCounts.read();
+        final Usage usage = usage();
         final LoadResult result = load.withWindow(window, durationNs);
         final long endNs = System.nanoTime();
         awaitStored();
-        figures.put(Figure.RATE_IDLE, MachineCounts.read().idlePercentSince(machine));
+        figures.put(Figure.RATE_IDLE, usage().idlePercentSince(usage));
         figures.put(Figure.STORED_RATE, result.answered() / (result.seconds() + (System.nanoTime() - endNs) / 1e9));
         processes.processorTimes().forEach((role, time) -> cpuByRole.put(role, time.since(before.get(role), result.answered())));
         if (subject.hasPersistence()) {
@@ -112,9 +112,9 @@ final class ClusterMeasurement {
     /** Measures the latency at 1,000 messages per second. */
     void latency() throws IOException {
         settle();
-        final MachineCounts before = MachineCounts.read();
+        final Usage before = usage();
         final LoadResult slow = load.atRate(SLOW_RATE, durationNs);
-        figures.put(Figure.IDLE, MachineCounts.read().idlePercentSince(before));
+        figures.put(Figure.IDLE, usage().idlePercentSince(before));
         final List<Double> p99sUs = slow.windowsNs().stream().map(each -> each.getValueAtPercentile(99) / 1e3).sorted().toList();
         latencyNs = slow.latencyNs();
         figures.put(Figure.WINDOW_P99, p99sUs.get(p99sUs.size() / 2));
@@ -129,19 +129,20 @@ final class ClusterMeasurement {
 
     void quietLatency() throws IOException {
         settle();
+        final Usage usage = usage();
         final MachineCounts before = MachineCounts.read();
         final LoadResult quiet = load.atRate(QUIET_RATE, durationNs);
         final MachineCounts after = MachineCounts.read();
         figures.put(Figure.QUIET_P50, quiet.percentileUs(50));
         figures.put(Figure.FLUSHES, (double) (after.diskFlushes() - before.diskFlushes()) / quiet.answered());
         figures.put(Figure.SWITCHES, (after.contextSwitches() - before.contextSwitches()) / quiet.seconds());
-        figures.put(Figure.QUIET_IDLE, after.idlePercentSince(before));
+        figures.put(Figure.QUIET_IDLE, usage().idlePercentSince(usage));
     }
 
     void fastLatency() throws IOException {
-        final MachineCounts before = MachineCounts.read();
+        final Usage before = usage();
         final LoadResult fast = load.atRate(FAST_RATE, durationNs);
-        figures.put(Figure.FAST_IDLE, MachineCounts.read().idlePercentSince(before));
+        figures.put(Figure.FAST_IDLE, usage().idlePercentSince(before));
         figures.remove(Figure.FAST_P50);
         figures.remove(Figure.FAST_P99);
         // Otherwise the latencies are those of a growing queue.
@@ -179,12 +180,17 @@ final class ClusterMeasurement {
         final long last = newestSequence();
         processes.signal(consumer, "CONT");
         final long timedFrom = awaitSequence(sequence, first + (last - first) / 4);
-        final MachineCounts before = MachineCounts.read();
+        final Usage before = usage();
         awaitSequence(sequence, last);
-        final MachineCounts after = MachineCounts.read();
-        final double timedShare = (double) Math.max(0, last - timedFrom) / (last - first);
-        figures.put(rate, timedShare * made.answered() * SECOND_NS / (after.timeNs() - before.timeNs()));
+        final Usage after = usage();
+        final double timedShare = (double) (last - Math.min(last, timedFrom)) / (last - first);
+        figures.put(rate, timedShare * made.answered() * SECOND_NS / (after.timeNs - before.timeNs));
         figures.put(idle, after.idlePercentSince(before));
+    }
+
+    private Usage usage() {
+        final long nowNs = System.nanoTime();
+        return new Usage(nowNs, processes.processorTimes().values().stream().mapToLong(ProcessorTime::totalUs).sum());
     }
 
     /** Sends at 80 % of the highest stored rate, however far the consumers fall behind. */
@@ -192,7 +198,7 @@ final class ClusterMeasurement {
         settle();
         final double perNs = SUSTAINED_SHARE * figures.get(Figure.STORED_RATE) / SECOND_NS;
         final Deque<Step> unstored = new ArrayDeque<>();
-        final MachineCounts before = MachineCounts.read();
+        final Usage before = usage();
         final long startNs = System.nanoTime();
         long answered = 0;
         long lagNsMax = 0;
@@ -207,7 +213,7 @@ final class ClusterMeasurement {
             unstored.removeIf(step -> step.eventSequence <= storedSequence(health));
         }
         figures.put(Figure.SUSTAINED_RATE, answered * 1e9 / (System.nanoTime() - startNs));
-        figures.put(Figure.SUSTAINED_IDLE, MachineCounts.read().idlePercentSince(before));
+        figures.put(Figure.SUSTAINED_IDLE, usage().idlePercentSince(before));
         figures.put(Figure.SUSTAINED_LAG, lagNsMax / 1e6);
     }
 
@@ -281,6 +287,14 @@ final class ClusterMeasurement {
 
     /** The processor time is that at the highest rate, and the latency that at 1,000 messages per second. */
     record Results(Map<Figure, Double> figures, Map<String, PerMessage> cpuByRole, Histogram latencyNs) {
+    }
+
+    /** The time of the subject's processes and the load. Linux's own idle time is sampled, and errs under a periodic load. */
+    private record Usage(long timeNs, long usedUs) {
+        double idlePercentSince(final Usage before) {
+            final double offeredUs = (timeNs - before.timeNs) / 1e3 * Runtime.getRuntime().availableProcessors();
+            return 100 * Math.max(0, 1 - (usedUs - before.usedUs) / offeredUs);
+        }
     }
 
     private record Step(long beganNs, long eventSequence) {
