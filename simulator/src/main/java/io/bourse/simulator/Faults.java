@@ -24,8 +24,7 @@ import java.util.stream.Collectors;
 
 /** Injects faults. Each ends by itself after a random time, and any number of them may overlap. */
 final class Faults {
-    static final List<EventFormat> EVENT_FORMATS = List.of(EventFormat.PACKED, EventFormat.COMPACT, EventFormat.EXPANDED);
-
+    private static final List<EventFormat> EVENT_FORMATS = List.of(EventFormat.PACKED, EventFormat.COMPACT, EventFormat.EXPANDED);
     private static final long DURATION_MS_MAX = 25_000;
     private static final int CUT_AFTER_BYTES_MAX = 300;
     /** Less than the 5 s by which the timestamp of a signed request may be off. */

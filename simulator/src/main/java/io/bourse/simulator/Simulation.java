@@ -113,7 +113,6 @@ final class Simulation {
         probe.ask();
         scheduler.runUntil(() -> probe.sickPort().isEmpty(), RECOVERY_NS_MAX,
             () -> scheduler.trace().violation("", "A gateway does not become healthy."));
-        exchange.log.setEventFormat(scheduler.pick(Faults.EVENT_FORMATS));
         final Veteran veteran = new Veteran(maker, world, new OldAccount(exchange, maker.accountId(), taker.accountId()));
         veteran.start();
         scheduler.runUntil(veteran::isDone, HEALING_NS_MAX,

@@ -4,7 +4,7 @@ package io.bourse.simulator.cluster;
 sealed interface LogEntry {
     long timeNs();
 
-    record NewTerm(long timeNs, long termId, int leaderId) implements LogEntry {
+    record NewTerm(long timeNs, long termId, int leaderId, int leaderVersion) implements LogEntry {
     }
 
     record SessionOpened(long timeNs, long sessionId, String principal) implements LogEntry {

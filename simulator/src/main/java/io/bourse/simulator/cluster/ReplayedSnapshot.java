@@ -7,7 +7,6 @@ import io.aeron.cluster.codecs.SessionCloseEventEncoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.cluster.codecs.SessionOpenEventEncoder;
 import io.aeron.cluster.codecs.TimerEventEncoder;
-import io.bourse.service.ApplicationVersion;
 import io.bourse.service.LogReplay;
 import io.bourse.simulator.cluster.ServiceContainer.Snapshot;
 import org.agrona.DirectBuffer;
@@ -49,7 +48,7 @@ final class ReplayedSnapshot {
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
         return switch (entry) {
             case LogEntry.NewTerm it -> new NewLeadershipTermEventEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .timestamp(it.timeNs()).appVersion(ApplicationVersion.CURRENT).limit();
+                .timestamp(it.timeNs()).appVersion(it.leaderVersion()).limit();
             case LogEntry.SessionOpened it -> new SessionOpenEventEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .clusterSessionId(it.sessionId()).timestamp(it.timeNs()).responseChannel("")
                 .putEncodedPrincipal(bytes(it.principal()), 0, it.principal().length()).limit();

@@ -4,6 +4,7 @@ import io.bourse.config.Principal;
 import io.bourse.schema.EventFormat;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.SetEventFormatEncoder;
+import io.bourse.service.ApplicationVersion;
 import io.bourse.service.ExchangeService;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.host.Trace;
@@ -277,7 +278,10 @@ public final class ReplicatedLog {
         scheduler.trace().note(Trace.FAULT, "member " + leader.id() + " leads term " + termId);
         // A session whose opening was lost with the last term never becomes open.
         clients.keySet().removeIf(id -> !isOpened(id));
-        uncommitted.addLast(new LogEntry.NewTerm(leader.host().timeNs(), termId, leader.id()));
+        // Each leader asks for a first event format, and only that of the first term may count.
+        final int version =
+            ApplicationVersion.ofLeader(scheduler.pick(List.of(EventFormat.NULL_VAL, EventFormat.COMPACT, EventFormat.EXPANDED)));
+        uncommitted.addLast(new LogEntry.NewTerm(leader.host().timeNs(), termId, leader.id(), version));
         commit();
     }
 

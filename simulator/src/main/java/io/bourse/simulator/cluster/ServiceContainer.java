@@ -9,7 +9,6 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.BufferClaim;
 import io.bourse.engine.EngineLimits;
-import io.bourse.service.ApplicationVersion;
 import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.ExchangeService;
 import io.bourse.service.HousekeepingView;
@@ -103,7 +102,7 @@ final class ServiceContainer implements Cluster {
                 termId = term.termId();
                 firedTimers.clear();
                 service.onNewLeadershipTermEvent(termId, logPosition(), timeNs, logPosition(), term.leaderId(), 0,
-                    TimeUnit.NANOSECONDS, ApplicationVersion.CURRENT);
+                    TimeUnit.NANOSECONDS, term.leaderVersion());
             }
             case LogEntry.SessionOpened opened -> service.onSessionOpen(open(opened.sessionId(), opened.principal()), timeNs);
             case LogEntry.SessionClosed closed -> Optional.ofNullable(sessions.remove(closed.sessionId()))
