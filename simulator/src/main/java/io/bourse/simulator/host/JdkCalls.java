@@ -3,6 +3,7 @@ package io.bourse.simulator.host;
 import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.simulator.loader.Replaces;
 import io.netty.channel.ChannelFuture;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 
 import java.security.SecureRandom;
@@ -233,7 +234,16 @@ public final class JdkCalls {
         return poll(future::isDone, unit.toNanos(timeout));
     }
 
-    /** A real thread completes the future of the group, so this returns the future of its only loop. */
+    /**
+     * A group listens to this future of each loop. A real thread would notify it, and could then hold a lock for which a
+     * simulated thread waits. The group therefore gets a future that never completes.
+     */
+    @Replaces(EventExecutor.class)
+    public static Future<?> terminationFuture(final EventExecutor loop) {
+        return loop.newPromise();
+    }
+
+    /** The future of the group never completes, so this returns the future of its only loop. */
     @Replaces(EventLoops.class)
     public static Future<?> shutdownGracefully(
         final EventLoops loops, final long quietPeriod, final long timeout, final TimeUnit unit) {
