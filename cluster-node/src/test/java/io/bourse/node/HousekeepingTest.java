@@ -34,9 +34,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("gate")
 class HousekeepingTest {
     private static final long MEGABYTE = 1024 * 1024;
+    /** Compact events fill a segment after far fewer commands than packed ones. */
     private static final String[] SMALL = {
         "--snapshot-log-length", "2", "--segment-length", "4", "--log-history", "0", "--event-history", "0",
-        "--housekeeping-interval", "1"};
+        "--housekeeping-interval", "1", "--first-event-format", "compact"};
     private static final int GARBAGE_LENGTH = 1_024;
 
     @TempDir

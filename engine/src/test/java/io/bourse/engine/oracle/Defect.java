@@ -108,7 +108,7 @@ record Defect(String name, String file, String original, String replacement) {
         new Defect("a list is one order for the limits of an account", "OrderValidator", "capacity.listedOrders++;\n", "\n"),
         new Defect("a triggered protection leaves the quotes", "QuoteSets",
             "massCancels.ofQuoteSet(set.account, set.quoteSetId);", ""),
-        new Defect("the fills of all time trigger the protection", "QuoteSets", "nowNs - set.startNs >= set.windowNs", "false"),
+        new Defect("the fills of all time trigger the protection", "QuoteSet", "nowNs - startNs < windowNs", "true"),
         new Defect("a rejected quote leaves its old price in the book", "QuoteCommands",
             "any more.\n                lifecycle.cancel(order, CloseReason.REQUESTED);", "any more."),
         new Defect("a new bid meets the old ask of its quote", "QuoteCommands",
