@@ -160,6 +160,8 @@ public final class Veteran extends ModelClient {
     }
 
     private void resumeAndListByBinary() {
+        // The user stream has read the open orders in the background, and those steps must not count for this logon.
+        host.sleep(PROMPT_NS_MAX);
         final long nextReport = account.newestReport() + 1;
         final String name = past.fillOldOrder();
         final List<String> gateways = List.of("127.0.0.1:" + (world.anyHttpPort() + Surroundings.BINARY_OFFSET));
