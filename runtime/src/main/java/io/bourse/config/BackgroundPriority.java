@@ -45,7 +45,9 @@ public final class BackgroundPriority {
      * Gives the session of a process the usual or the lower priority. Each backend of PostgreSQL opens a session of its own.
      *
      * @return false if the system has no such priority, or does not allow a change at this moment
+     * @deprecated Bourse gives a process its priority once, with {@link #prefix}
      */
+    @Deprecated(since = "0.12.0")
     public static boolean setSession(final long pid, final boolean isUsual) {
         final Path file = Path.of("/proc/" + pid + "/autogroup");
         final String nice = isUsual ? "0" : NICE;
