@@ -122,6 +122,7 @@ const tests = {
     assert.equal((await api['GET /api/v1/sub-accounts']({}, person))[0].name, 'desk');
     await api['POST /api/v1/user/fee-asset']({ in_quote: true }, person);
     await api['POST /api/v1/quotes/protection']({ window_ms: 1000, max_fills: 5 }, person);
+    await api['GET /api/v1/quotes/protection']({}, person);
     const unfunded = { market, bid_price: '40', bid_quantity: '0.5' };
     assert.equal((await api['POST /api/v1/quotes']({ quotes: [unfunded] }, person)).rejected.length, 1);
 
