@@ -106,7 +106,7 @@ final class HttpConnection implements AutoCloseable {
         final int headerLength = headerLength();
         final String payload = connection.take(headerLength + payloadLength()).substring(headerLength);
         if (opcode == CLOSE) {
-            throw new EOFException("the WebSocket was closed with " + (payload.charAt(0) << Byte.SIZE | payload.charAt(1)));
+            throw new ClosedException(payload.charAt(0) << Byte.SIZE | payload.charAt(1));
         }
         if (opcode == PING) {
             sendFrame(PONG, payload);
@@ -148,5 +148,22 @@ final class HttpConnection implements AutoCloseable {
     private int payloadLength() {
         final StringBuilder bytes = connection.received();
         return headerLength() == 2 ? bytes.charAt(1) : bytes.charAt(2) << Byte.SIZE | bytes.charAt(3);
+    }
+
+    /** The gateway has closed a WebSocket with a code. */
+    static final class ClosedException extends EOFException {
+        private static final long serialVersionUID = 1;
+        private static final int TAKEN_OVER = 1008;
+
+        private final int code;
+
+        ClosedException(final int code) {
+            super("the WebSocket was closed with " + code);
+            this.code = code;
+        }
+
+        boolean isTakenOver() {
+            return code == TAKEN_OVER;
+        }
     }
 }

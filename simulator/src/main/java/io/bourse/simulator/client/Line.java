@@ -61,6 +61,10 @@ final class Line implements AutoCloseable {
                 openSocket();
             }
             return checked(call(socket, socketMethod, parameters, message -> { }));
+        } catch (final HttpConnection.ClosedException closed) {
+            // Another thread of the client may take over the session, also during a drain. That leaves the outcome open.
+            final Reply ofLoss = lost(sentNs);
+            return closed.isTakenOver() ? Reply.lost(sentNs) : ofLoss;
         } catch (final IOException lost) {
             return lost(sentNs);
         }
