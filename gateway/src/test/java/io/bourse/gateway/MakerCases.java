@@ -266,7 +266,7 @@ abstract class MakerCases {
             maker.logOn("141=Y");
             maker.await("35=8 150=F 11=first 39=1 38=2 14=1 6=99");
             maker.await("35=8 150=5 11=second 41=first 38=3 14=1");
-            maker.await("35=8 150=F 11=second 39=2 40=2 59=1 44=98 38=3 14=3 6=98.33333333");
+            maker.await("35=8 150=F 11=second 39=2 40=2 59=0 44=98 38=3 14=3 6=98.33333333");
         }
     }
 
