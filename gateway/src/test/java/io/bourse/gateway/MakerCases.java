@@ -277,6 +277,10 @@ abstract class MakerCases {
             maker.await("LogonAck");
             for (int price = 60; price < 65; price++) {
                 take(user, "BUY", "" + price, "1");
+                if (price > 60) {
+                    // The response to REST can leave a moment before the gateway has applied the order to its book.
+                    assertFields("bidPrice=" + 100 * price, maker.await("BestPrices"));
+                }
                 maker.send(new SubscribeEncoder(), request -> request.instrumentId(instrumentId).depth(BookDepth.LEVELS));
                 maker.await("BookBegin");
                 final BinaryClient.Message first = maker.await("BestPrices");
