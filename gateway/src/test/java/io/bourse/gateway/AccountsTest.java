@@ -9,11 +9,7 @@ import io.bourse.gateway.identity.Access;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.users.SecondFactors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
+import io.bourse.testing.CodePeriods;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
@@ -26,6 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -257,15 +257,14 @@ class AccountsTest {
         final String secret = ok(session.get("/api/v1/user/second-factor")).text("secret");
         refused(400, "WRONG_CODE", session.post("/api/v1/user/second-factor", Map.of("secret", secret, "code", "12345")));
         person.logIn();
-        final long nowMs = System.currentTimeMillis();
         // Use the code of the previous period, because the current one is needed later.
         ok(session.post("/api/v1/user/second-factor",
-            Map.of("secret", secret, "code", SecondFactors.code(secret, nowMs - 30_000))));
+            Map.of("secret", secret, "code", SecondFactors.code(secret, CodePeriods.awaitPreviousMs()))));
         final Map<String, String> logIn = new LinkedHashMap<>(Map.of("username", person.name, "password", PASSWORD));
         refused(401, "CODE_NEEDED", anybody.post("/api/v1/session", logIn));
         logIn.put("code", "12345");
         refused(401, "WRONG_CODE", anybody.post("/api/v1/session", logIn));
-        logIn.put("code", SecondFactors.code(secret, nowMs + 30_000));
+        logIn.put("code", SecondFactors.code(secret, System.currentTimeMillis() + 30_000));
         final RestClient again = anybody.withToken(ok(anybody.post("/api/v1/session", logIn)).text("token"));
         refused(401, "WRONG_CODE", anybody.post("/api/v1/session", logIn));
 

@@ -12,11 +12,7 @@ import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.users.SecondFactors;
 import io.bourse.gateway.users.Users;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
+import io.bourse.testing.CodePeriods;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -25,6 +21,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -139,13 +139,12 @@ class PasskeyTest {
         ok(anybody.post(SESSION, person.confirmed()));
 
         final String secret = ok(person.session.get("/api/v1/user/second-factor")).text("secret");
-        final long nowMs = System.currentTimeMillis();
         ok(person.session.post("/api/v1/user/second-factor",
-            Map.of("secret", secret, "code", SecondFactors.code(secret, nowMs - 30_000))));
+            Map.of("secret", secret, "code", SecondFactors.code(secret, CodePeriods.awaitPreviousMs()))));
         refused(401, "CODE_NEEDED", anybody.post(SESSION, person.password()));
         ok(anybody.post(SESSION, person.confirmed()));
         final Map<String, String> withCode = person.password();
-        withCode.put("code", SecondFactors.code(secret, nowMs + 30_000));
+        withCode.put("code", SecondFactors.code(secret, System.currentTimeMillis() + 30_000));
         ok(anybody.post(SESSION, withCode));
 
         final String password = ok(exchange.operator().post("/api/v1/admin/users/" + person.userId + "/password",

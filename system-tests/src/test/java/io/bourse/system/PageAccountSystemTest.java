@@ -12,13 +12,7 @@ import io.bourse.config.ClusterKey;
 import io.bourse.gateway.Gateway;
 import io.bourse.gateway.GatewayOptions;
 import io.bourse.gateway.users.SecondFactors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
+import io.bourse.testing.CodePeriods;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +20,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.bourse.system.TraderPage.desktop;
@@ -103,7 +103,7 @@ final class PageAccountSystemTest {
         press(page, "Add app");
         final String secret = page.getByLabel("Key for an authenticator app").inputValue();
         // Each code works once, and those of three periods are accepted.
-        page.locator("dialog [name=code]").fill(SecondFactors.code(secret, System.currentTimeMillis() - 30_000));
+        page.locator("dialog [name=code]").fill(SecondFactors.code(secret, CodePeriods.awaitPreviousMs()));
         page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();
         assertThat(page.locator(".pages")).containsText("Every login needs a code");
