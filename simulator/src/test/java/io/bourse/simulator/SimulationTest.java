@@ -33,6 +33,7 @@ final class SimulationTest {
     private static final long EVM_SEED = 6;
     private static final long BITCOIN_SEED = 2;
     private static final long LATE_POSITIONS_SEED = 220_711_642_604_069L;
+    private static final long OVERTAKEN_LOGON_SEED = 677_604_245_661L;
     private static final Simulator SIMULATOR = Simulator.load(Subject.PROTOCOLS, Map.of());
 
     @Test
@@ -46,6 +47,13 @@ final class SimulationTest {
             assertTrue(run.counts().get("report FILL") > FAULTS, () -> "the clients hardly traded: " + run.counts());
         }
         Figures.note("simulation: " + campaign.text().lines().findFirst().orElseThrow());
+    }
+
+    /** In this run, commands of a gateway's earlier session are executed between its logon and the reply. */
+    @Test
+    @Tag("slow")
+    void shouldKeepTheSequenceWhenResultsOvertakeALogonReply() {
+        assertEquals(List.of(), SIMULATOR.run(OVERTAKEN_LOGON_SEED, 2 * FAULTS, null).violations());
     }
 
     /** In this run, a FIX client trades while the response to its RequestForPositions is on its way. */

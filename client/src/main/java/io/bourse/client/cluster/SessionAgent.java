@@ -68,6 +68,11 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private long logonCorrelationId;
     private long logonNs;
     private long logonSentNs;
+    /**
+     * The highest answered number when the logon was sent. The reply must know of that one, but of no later one: commands of an
+     * earlier session can reach the leader after the logon, and their results can overtake its reply.
+     */
+    private long answeredAtLogon;
     private long nowNs;
     private long heardNs;
     private boolean isPingUnanswered;
@@ -212,6 +217,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             final boolean isSent = publisher.sendLogon(gatewayEpoch);
             logonCorrelationId = publisher.correlationId();
             logonSentNs = nowNs;
+            answeredAtLogon = tracker.answeredSequenceMax();
             logonNs = nowNs + (isSent ? LOGON_PATIENCE_NS : LOGON_RETRY_NS);
             workCount++;
         }
@@ -358,7 +364,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         final long lastInSequence = reply.lastInSequence();
         if (reply.resultCode() != ResultCode.OK) {
             onLogonRefused(reply);
-        } else if (lastInSequence < tracker.answeredSequenceMax() || lastInSequence > tracker.sentSequenceMax()) {
+        } else if (lastInSequence < answeredAtLogon || lastInSequence > tracker.sentSequenceMax()) {
             LOGGER.error("the cluster executed up to inSequence={} of gatewayId={}, this process sent up to {} and has " +
                 "answers up to {}: history was reset, or another process uses this gateway id; starting a new sequence",
                 lastInSequence, gatewayId, tracker.sentSequenceMax(), tracker.answeredSequenceMax());
