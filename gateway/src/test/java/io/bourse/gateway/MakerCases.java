@@ -276,11 +276,8 @@ abstract class MakerCases {
             RawFixClient fix = new RawFixClient(gateway.fixPort(), user, 1)) {
             maker.await("LogonAck");
             for (int price = 60; price < 65; price++) {
-                take(user, "BUY", "" + price, "1");
-                if (price > 60) {
-                    // The response to REST can leave a moment before the gateway has applied the order to its book.
-                    assertFields("bidPrice=" + 100 * price, maker.await("BestPrices"));
-                }
+                // Another gateway may acknowledge an order a moment before this one learns of it.
+                take(user.at("http://127.0.0.1:" + gateway.port()), "BUY", "" + price, "1");
                 maker.send(new SubscribeEncoder(), request -> request.instrumentId(instrumentId).depth(BookDepth.LEVELS));
                 maker.await("BookBegin");
                 final BinaryClient.Message first = maker.await("BestPrices");
