@@ -23,6 +23,7 @@ final class MakersCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("gate")
     void shouldTimeEveryStepOfBothAccounts() throws IOException {
         assertEquals(0, run("makers", "--runs=1", "--reports=50000", "--orders=2000", "--json", "--script=../bourse"),
             out::toString);
