@@ -106,7 +106,7 @@ public final class Router {
             final Work work = route.work(request.body());
             final long usedWeight = limits.weights().use(work, request.network(), route.weight());
             final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.ANSWER_DEADLINE_MS));
-            final Supplier<HttpAnswer> handling = () -> deadline.during(() -> answer(request, route, pathValues));
+            final Supplier<HttpAnswer> handling = () -> deadline.during(() -> answer(request, route, work, pathValues));
             return workers.submit(work, request.network(),
                     () -> route.changesOrders() ? authenticator.inOneTrip(handling) : handling.get())
                 .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
@@ -125,7 +125,8 @@ public final class Router {
         return origins.allow(request, answer);
     }
 
-    private HttpAnswer answer(final RawRequest request, final Route route, final Map<String, String> pathValues) {
+    private HttpAnswer answer(
+        final RawRequest request, final Route route, final Work work, final Map<String, String> pathValues) {
         if (!request.isSafe() && origins.isForeign(request)) {
             throw AccessCode.FOREIGN_ORIGIN.error("Pages of this origin may not change anything here.");
         }
@@ -140,7 +141,7 @@ public final class Router {
         RequestDeadline.current().require(deadlineNs);
         final HttpCall call =
             new HttpCall(request, parameters, authenticator.subAccount(principal, parameters.text(Route.SUB_ACCOUNT.name())));
-        if (route.work(request.body()) != Work.ORDER) {
+        if (work != Work.ORDER) {
             return route.handler().handle(call);
         }
         return limits.counting(principal, parameters.orderCount(), () -> {

@@ -26,7 +26,7 @@ public final class RequestBudget {
 
     /** The same for a request that counts as several. A full budget has room for any request. */
     public long take(final long nowNs, final int weight) {
-        final long nextNs = Math.max(fullNs - nowNs, 0) + Math.min(weight * costNs, SECOND_NS);
+        final long nextNs = refillNs(nowNs, weight);
         if (nextNs > SECOND_NS) {
             return nextNs - SECOND_NS;
         }
@@ -36,11 +36,16 @@ public final class RequestBudget {
 
     /** Takes a request whether or not there is room for it. */
     public void charge(final long nowNs, final int weight) {
-        fullNs = nowNs + Math.max(fullNs - nowNs, 0) + Math.min(weight * costNs, SECOND_NS);
+        fullNs = nowNs + refillNs(nowNs, weight);
     }
 
     /** The ns until there is room for one request; 0 or less if there is room now. */
     public long waitNs(final long nowNs) {
         return fullNs - nowNs + costNs - SECOND_NS;
+    }
+
+    /** The time until the budget would be full again after a request. */
+    private long refillNs(final long nowNs, final int weight) {
+        return Math.max(fullNs - nowNs, 0) + Math.min(weight * costNs, SECOND_NS);
     }
 }
