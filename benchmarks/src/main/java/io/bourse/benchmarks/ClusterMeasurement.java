@@ -90,8 +90,8 @@ final class ClusterMeasurement {
         final LoadResult result = load.withWindow(window, durationNs);
         final long endNs = System.nanoTime();
         awaitStored();
-        figures.put(Figure.RATE_IDLE, usage().idlePercentSince(usage));
         figures.put(Figure.STORED_RATE, result.answered() / (result.seconds() + (System.nanoTime() - endNs) / 1e9));
+        figures.put(Figure.RATE_IDLE, usage().idlePercentSince(usage));
         processes.processorTimes().forEach((role, time) -> cpuByRole.put(role, time.since(before.get(role), result.answered())));
         if (subject.hasPersistence()) {
             final double addedBytes = ExchangeAddress.of(processes.data()).databaseBytes() - bytesBefore;
