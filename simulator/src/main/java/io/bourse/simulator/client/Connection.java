@@ -34,6 +34,11 @@ public final class Connection implements AutoCloseable {
         return port;
     }
 
+    /** Sets a task that runs when the gateway next writes, which is before those bytes arrive. */
+    void onNextResponse(final Runnable task) {
+        socket.peer().onNextWrite(task);
+    }
+
     public void send(final String bytes) {
         unsent.addLast(ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1)));
     }

@@ -45,7 +45,14 @@ final class HttpConnection implements AutoCloseable {
 
     /** Opens a WebSocket at any gateway. */
     static HttpConnection webSocket(final Surroundings world, final Witness witness, final String path) throws IOException {
+        return webSocket(world, witness, path, () -> { });
+    }
+
+    /** @param onResponse runs when the gateway writes its response to the handshake */
+    static HttpConnection webSocket(final Surroundings world, final Witness witness, final String path, final Runnable onResponse)
+        throws IOException {
         final HttpConnection socket = new HttpConnection(world, witness, world.anyHttpPort());
+        socket.connection.onNextResponse(onResponse);
         try {
             final Response response = socket.exchange("GET", path, "Upgrade: websocket\r\nConnection: Upgrade\r\n" +
                 "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n", "");

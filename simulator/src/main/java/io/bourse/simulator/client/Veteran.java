@@ -143,8 +143,9 @@ public final class Veteran extends ModelClient {
         try (Line line = new Line(this)) {
             final String listenKey = WebClient.bodyOf(line.keyed("POST", "/api/v3/userDataStream")).get("listenKey").asText();
             final long firstStep = past.stepCount();
-            try (HttpConnection socket = HttpConnection.webSocket(world, witness, "/ws/" + listenKey)) {
-                checkSteps("the handshake of a user stream", firstStep);
+            // While the response travels, the gateway goes on reading the open orders in the background.
+            try (HttpConnection socket = HttpConnection.webSocket(
+                world, witness, "/ws/" + listenKey, () -> checkSteps("the handshake of a user stream", firstStep))) {
                 final String name = past.fillOldOrder();
                 JsonNode event = socket.receive(PROMPT_NS_MAX);
                 while (event != null && !name.equals(WebClient.text(event, "c"))) {

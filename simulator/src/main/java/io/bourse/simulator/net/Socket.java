@@ -26,6 +26,7 @@ public final class Socket {
     private Socket peer;
     private State state = State.OPEN;
     private Runnable listener = () -> { };
+    private Runnable nextWriteListener = () -> { };
     /** Bytes that this end has sent and the other has not read. */
     private int unreadBytes;
     private long lastArrivalNs;
@@ -68,9 +69,16 @@ public final class Socket {
         listener = newListener;
     }
 
+    /** Sets a task that runs once, when this end next writes. */
+    public void onNextWrite(final Runnable task) {
+        nextWriteListener = task;
+    }
+
     /** Sends as many bytes as the window allows, and returns their number. */
     public int write(final ByteBuffer source) throws IOException {
         requireUsable();
+        nextWriteListener.run();
+        nextWriteListener = () -> { };
         final byte[] bytes = new byte[Math.min(source.remaining(), windowBytes - unreadBytes)];
         source.get(bytes);
         unreadBytes += bytes.length;
