@@ -19,6 +19,8 @@ import io.bourse.media.EmbeddedDriver;
 import io.bourse.node.election.Leadership;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
+import io.bourse.node.memory.MemberMemory;
+import io.bourse.node.memory.MemoryMonitor;
 import io.bourse.node.pause.TimedService;
 import io.bourse.node.recording.ArchiveRepair;
 import io.bourse.node.snapshot.BackgroundSnapshots;
@@ -77,6 +79,7 @@ public final class ClusterNode implements AutoCloseable {
     private StateReporter reporter;
     private Housekeeping housekeeping;
     private SnapshotRegistry snapshotRegistry;
+    private MemoryMonitor memory;
     private volatile Leadership leadership;
     private BackgroundSnapshots backgroundSnapshots;
     private boolean isRunning;
@@ -228,6 +231,11 @@ public final class ClusterNode implements AutoCloseable {
         return snapshotRegistry.progress();
     }
 
+    /** The memory of this member at its last check. */
+    public MemberMemory memory() {
+        return memory.latest();
+    }
+
     /** Snapshots begun since this member started. */
     public long snapshotCount() {
         synchronized (lock) {
@@ -304,6 +312,8 @@ public final class ClusterNode implements AutoCloseable {
         final DeferredSnapshots deferred = options.members().deferredSnapshots();
         final ConsensusModule.Context consensus = contexts.consensusModule(driver, archive, consensusClient);
         snapshotRegistry = new SnapshotRegistry(consensus, deferred);
+        memory = new MemoryMonitor(contexts.name(), contexts.membersOnHost(), consensusClient);
+        backgroundSnapshots = contexts.backgroundSnapshots(driver, snapshotRegistry, deferred, memory, this::isFollowing);
         leadership = contexts.leadership(driver, consensus);
         consensusModule = ConsensusModule.launch(consensus.dutyCycleTracker(new DutyCycleTracker() {
             /** Aeron calls this on the thread of the consensus module, between two of its duty cycles. */
@@ -326,8 +336,7 @@ public final class ClusterNode implements AutoCloseable {
             isRunning = !isClosing;
         }
         housekeeping = Housekeeping.start(options.members().housekeeping(), folder, contexts, driver, view, stuckJoin,
-            this::onLeftBehind, () -> checkElection(view), this::isFollowing, snapshotRegistry);
-        backgroundSnapshots = contexts.backgroundSnapshots(driver, snapshotRegistry, deferred, this::isFollowing);
+            this::onLeftBehind, () -> checkElection(view), this::isFollowing, snapshotRegistry, memory);
         backgroundSnapshots.start();
     }
 
@@ -414,7 +423,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     private String repairAdvice() {
-        return ". If all others are healthy, ./bourse cluster repair " + memberId +
+        return ". If all others are healthy, ./bourse cluster replace " + memberId +
             " moves this member's folder aside and copies all data from them";
     }
 

@@ -3,6 +3,7 @@ package io.bourse.node;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.node.memory.MemoryMonitor;
 import io.bourse.node.recording.ArchivePurge;
 import io.bourse.node.recording.KeptSnapshots;
 import io.bourse.node.snapshot.SnapshotRegistry;
@@ -35,6 +36,7 @@ final class Housekeeping implements AutoCloseable {
     private final Runnable checkElection;
     private final BooleanSupplier isFollowing;
     private final SnapshotRegistry registry;
+    private final MemoryMonitor memory;
     private final Thread thread;
     private long purgedKeptFrom = KeptSnapshots.NONE;
     private long purgedEvents;
@@ -42,8 +44,10 @@ final class Housekeeping implements AutoCloseable {
     private Housekeeping(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
         final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
-        final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry) {
+        final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry,
+        final MemoryMonitor memory) {
         this.registry = registry;
+        this.memory = memory;
         this.options = options;
         this.folder = folder;
         this.contexts = contexts;
@@ -70,9 +74,10 @@ final class Housekeeping implements AutoCloseable {
     static Housekeeping start(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
         final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
-        final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry) {
+        final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry,
+        final MemoryMonitor memory) {
         final Housekeeping housekeeping = new Housekeeping(
-            options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection, isFollowing, registry);
+            options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection, isFollowing, registry, memory);
         housekeeping.thread.start();
         return housekeeping;
     }
@@ -100,6 +105,7 @@ final class Housekeeping implements AutoCloseable {
 
     private void look() {
         checkElection.run();
+        memory.look();
         try {
             storage.look();
         } catch (final IOException | RuntimeException failure) {

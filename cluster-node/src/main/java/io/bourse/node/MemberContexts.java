@@ -25,8 +25,10 @@ import io.bourse.media.ShortSlices;
 import io.bourse.media.Waiter;
 import io.bourse.node.SecurityCounters.Refusal;
 import io.bourse.node.election.Leadership;
+import io.bourse.node.memory.MemoryMonitor;
 import io.bourse.node.snapshot.BackgroundSnapshots;
 import io.bourse.node.snapshot.SnapshotRegistry;
+import io.bourse.node.snapshot.WriterPermit;
 import io.bourse.service.ApplicationVersion;
 import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.ExchangeService;
@@ -245,14 +247,18 @@ final class MemberContexts implements AutoCloseable {
     /** Its client has a conductor thread, because the thread that uses it blocks while it waits for the writer. */
     BackgroundSnapshots backgroundSnapshots(
         final EmbeddedDriver driver, final SnapshotRegistry registry, final DeferredSnapshots deferred,
-        final BooleanSupplier isFollowing) {
+        final MemoryMonitor memory, final BooleanSupplier isFollowing) {
         final Supplier<AeronArchive> newClient = () -> AeronArchive.connect(archiveClient(SNAPSHOT_RESPONSE_STREAM_ID)
             .aeron(Aeron.connect(client(driver).useConductorAgentInvoker(false).clientLock(new ReentrantLock())))
             .ownsAeronClient(true)
             .idleStrategy(driver.idleStrategy()));
-        final int membersOnHost = Collections.frequency(endpoints.hosts(), endpoints.host(options.memberId()));
+        final WriterPermit permit = new WriterPermit(name, options.memberId(), folder.path(), memory, deferred);
         return new BackgroundSnapshots(name, folder.path(), (long) RESERVED_SEGMENTS * members.housekeeping().segmentLength(),
-            membersOnHost, registry, deferred, newClient, isFollowing);
+            membersOnHost(), registry, deferred, permit, newClient, isFollowing);
+    }
+
+    int membersOnHost() {
+        return Collections.frequency(endpoints.hosts(), endpoints.host(options.memberId()));
     }
 
     /** Shortens the elections of a consensus module that has not been launched yet, and hands its leadership over. */

@@ -15,6 +15,8 @@ public final class DeferredSnapshots {
     private final AtomicBoolean isNextDirect = new AtomicBoolean();
     private final AtomicReference<Written> written = new AtomicReference<>();
     private final long recordCountMin;
+    private volatile boolean isWriterAllowed = true;
+    private volatile long deferredRecordCount;
 
     record Written(long logPosition, long stateHash) {
     }
@@ -39,12 +41,26 @@ public final class DeferredSnapshots {
         isNextDirect.set(true);
     }
 
+    /** While no writer is allowed, the service writes every snapshot itself. */
+    public void allowWriter(final boolean isAllowed) {
+        isWriterAllowed = isAllowed;
+    }
+
+    /** The size of the state at the newest placeholder. */
+    public long recordCount() {
+        return deferredRecordCount;
+    }
+
     /** Returns whether the service is to write only a placeholder for this snapshot. */
     boolean defer(final long logPosition, final long recordCount) {
         final boolean isDirect = isNextDirect.getAndSet(false);
         if (isDirect || recordCount < recordCountMin) {
             return false;
         }
+        if (!isWriterAllowed) {
+            return false;
+        }
+        deferredRecordCount = recordCount;
         placeholderPositions.add(logPosition);
         return true;
     }

@@ -1,6 +1,7 @@
 package io.bourse.node.snapshot;
 
 import io.aeron.archive.client.AeronArchive;
+import io.bourse.node.memory.MemberMemory;
 import io.bourse.node.recording.ArchivePurge;
 import io.bourse.node.recording.KeptSnapshots;
 import io.bourse.node.snapshot.SnapshotRegistry.Placeholder;
@@ -39,6 +40,8 @@ public final class BackgroundSnapshots implements AutoCloseable {
     private final int membersOnHost;
     private final SnapshotRegistry registry;
     private final DeferredSnapshots deferred;
+    private final WriterPermit permit;
+    private final WriterProgram program;
     private final Supplier<AeronArchive> newArchiveClient;
     private final BooleanSupplier isFollowing;
     private final Thread thread;
@@ -53,13 +56,16 @@ public final class BackgroundSnapshots implements AutoCloseable {
      */
     public BackgroundSnapshots(
         final String name, final Path folder, final long reservedLength, final int membersOnHost, final SnapshotRegistry registry,
-        final DeferredSnapshots deferred, final Supplier<AeronArchive> newArchiveClient, final BooleanSupplier isFollowing) {
+        final DeferredSnapshots deferred, final WriterPermit permit, final Supplier<AeronArchive> newArchiveClient,
+        final BooleanSupplier isFollowing) {
         this.name = name;
         this.folder = folder;
         this.reservedLength = reservedLength;
         this.membersOnHost = membersOnHost;
         this.registry = registry;
         this.deferred = deferred;
+        this.permit = permit;
+        program = new WriterProgram(folder, System.getProperty("java.class.path"));
         this.newArchiveClient = newArchiveClient;
         this.isFollowing = isFollowing;
         thread = Thread.ofPlatform().name(name + "-snapshots").daemon().unstarted(this::run);
@@ -80,15 +86,16 @@ public final class BackgroundSnapshots implements AutoCloseable {
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+        program.close();
     }
 
     private void run() {
         try {
             while (!isClosed) {
                 Thread.sleep(failureCount == 0 ? POLL_INTERVAL_MS : RETRY_INTERVAL_MS);
-                final Optional<Placeholder> next = registry.pending().filter(_ -> isFollowing.getAsBoolean());
-                if (next.isPresent()) {
-                    attempt(next.get());
+                permit.review(permit.memory.latest());
+                if (next().isPresent()) {
+                    attemptInTurn();
                 }
             }
         } catch (final InterruptedException stopped) {
@@ -96,10 +103,31 @@ public final class BackgroundSnapshots implements AutoCloseable {
         }
     }
 
+    private Optional<Placeholder> next() {
+        return registry.pending().filter(_ -> isFollowing.getAsBoolean());
+    }
+
+    private void attemptInTurn() throws InterruptedException {
+        if (failureCount == 0) {
+            Thread.sleep(permit.delay());
+        }
+        final Optional<Placeholder> newest = next();
+        if (newest.isPresent()) {
+            attempt(newest.get());
+        }
+    }
+
     private void attempt(final Placeholder placeholder) throws InterruptedException {
+        final MemberMemory memory = permit.memory.look();
+        final boolean isPermitted = permit.review(memory);
+        if (!isPermitted) {
+            failureCount = 0;
+            registry.abandon(placeholder);
+            return;
+        }
         final long beginNs = System.nanoTime();
         try {
-            write(placeholder);
+            risk(placeholder, memory.writerHeap());
             failureCount = 0;
             LOGGER.info("{}: wrote the snapshot at log position={} in the background, in {} ms", name, placeholder.logPosition(),
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs));
@@ -110,8 +138,22 @@ public final class BackgroundSnapshots implements AutoCloseable {
         }
     }
 
-    private void write(final Placeholder placeholder) throws IOException, InterruptedException {
-        try (SnapshotWriter writer = new SnapshotWriter(folder, placeholder)) {
+    private void risk(final Placeholder placeholder, final long heapLength) throws IOException, InterruptedException {
+        if (!hasRoom()) {
+            throw new SnapshotRecorder.DiskFullException();
+        }
+        try {
+            permit.deaths.beforeAttempt();
+            write(placeholder, heapLength);
+        } finally {
+            program.removeCopies();
+            permit.memory.look();
+            permit.deaths.afterAttempt();
+        }
+    }
+
+    private void write(final Placeholder placeholder, final long heapLength) throws IOException, InterruptedException {
+        try (SnapshotWriter writer = new SnapshotWriter(folder, placeholder, program.unpack(), heapLength)) {
             runningWriter = writer;
             if (isClosed) {
                 throw new InterruptedException();

@@ -45,16 +45,18 @@ public final class SnapshotWriter implements AutoCloseable {
     private final Process process;
     private final DataInputStream in;
 
-    /** Starts the process with the heap of this one. The heap is reserved at once, so that it grows without full collections. */
-    SnapshotWriter(final Path folder, final SnapshotRegistry.Placeholder placeholder) throws IOException {
-        final String heap = (Runtime.getRuntime().maxMemory() >> 20) + "m";
+    /** Starts the process. Its heap is reserved at once, so that it grows without full collections. */
+    SnapshotWriter(
+        final Path folder, final SnapshotRegistry.Placeholder placeholder, final String classPath, final long heapLength)
+        throws IOException {
+        final String heap = (heapLength >> 20) + "m";
         final List<String> command = new ArrayList<>(BackgroundPriority.expendablePrefix());
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms" + heap, "-Xmx" + heap));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of(SnapshotWriter.class.getName(), folder.toString(),
             Long.toString(placeholder.service().recordingId), Long.toString(placeholder.logPosition())));
         final ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().put("CLASSPATH", classPath);
         // These may name another collector, or an agent with the member's port.
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         process = builder.start();
@@ -62,7 +64,10 @@ public final class SnapshotWriter implements AutoCloseable {
         in = new DataInputStream(new BufferedInputStream(process.getInputStream(), BUFFER_LENGTH));
     }
 
-    /** Takes a member's folder, the recording id of a placeholder and its log position. */
+    /**
+     * Takes a member's folder, the recording id of a placeholder and its log position. A member of release 0.11 starts the writer
+     * of whatever release is installed, so this class keeps its name, its arguments and its output.
+     */
     public static void main(final String[] args) {
         System.setOut(System.err);
         Thread.ofPlatform().daemon().start(SnapshotWriter::endWithMember);
@@ -94,9 +99,10 @@ public final class SnapshotWriter implements AutoCloseable {
         }
     }
 
+    /** Returns when the process has given back its memory. */
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.destroyForcibly().onExit().completeOnTimeout(process, EXIT_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
     private static void write(final Path folder, final long recordingId, final long logPosition, final DataOutputStream out)

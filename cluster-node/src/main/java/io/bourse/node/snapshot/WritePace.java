@@ -19,7 +19,7 @@ final class WritePace {
     private long nextWriteNs;
     private long writtenLength;
 
-    /** @param membersOnHost the members that share the rate, because they all write their snapshots at the same time */
+    /** @param membersOnHost the members that share the rate, because their snapshots overlap */
     WritePace(final int membersOnHost, final NanoClock clock) {
         this.clock = clock;
         bytesPerSecond = HOST_BYTES_PER_SECOND / membersOnHost;

@@ -44,6 +44,7 @@ final class AeronMetrics {
             gauge(registry, "bourse.member.log.position", "Commit position of the Raft log, in bytes");
             gauge(registry, "bourse.member.event.position", "Position of the recorded event stream, in bytes");
             gauge(registry, "bourse.member.snapshot.due.seconds", "Time for which a snapshot has been incomplete; 0 if none is");
+            gauge(registry, "bourse.member.memory.short", "1 while the free memory is too little for a snapshot writer");
         }
         ownCounters = MultiGauge.builder("bourse.counter").description("Counters of the clustered service and of authentication")
             .register(registry);
@@ -81,6 +82,8 @@ final class AeronMetrics {
         latest.merge("bourse.member.event.position", member.eventPosition(), Math::max);
         member.snapshots().ifPresent(snapshots -> latest.merge("bourse.member.snapshot.due.seconds",
             TimeUnit.MILLISECONDS.toSeconds(snapshots.dueMs(System.currentTimeMillis())), Math::max));
+        member.memory().ifPresent(
+            memory -> latest.merge("bourse.member.memory.short", memory.hasRoomForWriter() ? 0L : 1L, Math::max));
     }
 
     private static void addOwn(final CountersReader counters, final Map<String, Long> own) {

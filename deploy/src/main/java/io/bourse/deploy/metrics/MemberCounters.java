@@ -2,6 +2,7 @@ package io.bourse.deploy.metrics;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.Cluster;
+import io.bourse.node.memory.MemberMemory;
 import io.bourse.node.snapshot.SnapshotProgress;
 import io.bourse.service.ServiceCounters;
 import io.bourse.wire.EventFrame;
@@ -22,10 +23,11 @@ import java.util.Optional;
  * @param stateHashPosition position of the Raft log, in bytes, at which the state hash was taken; -1 if there is none yet
  * @param stateHash         hash with which members compare their states, see {@code --audit-interval}
  * @param snapshots         empty for a member of release 0.10 or earlier
+ * @param memory            empty for a member of release 0.11 or earlier
  */
 public record MemberCounters(
     Cluster.Role role, long commitPosition, long leadershipTermId, long eventPosition, boolean inElection, long refusals,
-    long stateHashPosition, long stateHash, Optional<SnapshotProgress> snapshots) {
+    long stateHashPosition, long stateHash, Optional<SnapshotProgress> snapshots, Optional<MemberMemory> memory) {
     private static final long ELECTION_CLOSED = 17;
     private static final int READ_ATTEMPTS_MAX = 100;
     private static final String EVENT_STREAM = " " + EventFrame.STREAM_ID + " ";
@@ -66,7 +68,7 @@ public record MemberCounters(
         final long[] stateHash = stateHash(counters, stateHashIds[0], stateHashIds[1]);
         return Optional.of(new MemberCounters(
             Cluster.Role.get((int) values[0]), values[1], values[4], values[2], values[3] >= 0 && values[3] != ELECTION_CLOSED,
-            values[5], stateHash[0], stateHash[1], SnapshotProgress.read(counters)));
+            values[5], stateHash[0], stateHash[1], SnapshotProgress.read(counters), MemberMemory.read(counters)));
     }
 
     /** Reads a consistent pair of position and hash while the member may be updating them. */

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * its children.
  */
 public final class JvmCommand {
-    /** JVM options of a role. */
-    public static final List<String> ROLE =
-        List.of("-XX:+UseSerialGC", "-Xmx512m", "-Dlogback.configurationFile=bourse-role-logback.xml");
+    /** JVM options of a role. Only the JVM can end a process whose heap is exhausted, because any handler needs memory. */
+    public static final List<String> ROLE = List.of(
+        "-XX:+UseSerialGC", "-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-Dlogback.configurationFile=bourse-role-logback.xml");
 
     /**
      * G1 with a small young generation, because nearly all that a growing member allocates survives and must be copied. The

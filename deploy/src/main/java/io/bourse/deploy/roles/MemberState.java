@@ -1,5 +1,6 @@
 package io.bourse.deploy.roles;
 
+import io.bourse.node.memory.MemberMemory;
 import io.bourse.node.snapshot.SnapshotProgress;
 
 import java.io.DataInputStream;
@@ -18,10 +19,11 @@ import java.util.Optional;
  * @param hasData     whether its data folder exists; one of a second site has none before the promotion
  * @param freeBytes   on the disk of that folder
  * @param snapshots   empty while the member does not run, and for one of release 0.10 or earlier
+ * @param memory      empty while the member does not run, and for one of release 0.11 or earlier
  */
 public record MemberState(
     String version, long startedMs, boolean isActive, boolean isLeader, long logPosition, String damage, boolean hasData,
-    long freeBytes, Optional<SnapshotProgress> snapshots) {
+    long freeBytes, Optional<SnapshotProgress> snapshots, Optional<MemberMemory> memory) {
     static MemberState read(final DataInputStream in) throws IOException {
         final String version = in.readUTF();
         final long startedMs = in.readLong();
@@ -32,15 +34,20 @@ public record MemberState(
         final int hasData = in.read();
         // The response of release 0.9 ends here.
         if (hasData < 0) {
-            return new MemberState(
-                version, startedMs, isActive, isLeader, logPosition, damage, logPosition >= 0, Long.MAX_VALUE, Optional.empty());
+            return new MemberState(version, startedMs, isActive, isLeader, logPosition, damage, logPosition >= 0, Long.MAX_VALUE,
+                Optional.empty(), Optional.empty());
         }
         final long freeBytes = in.readLong();
         // That of release 0.10 ends here.
         final boolean hasSnapshots = in.read() > 0;
         final Optional<SnapshotProgress> snapshots =
             hasSnapshots ? Optional.of(new SnapshotProgress(in.readLong(), in.readLong(), in.readLong())) : Optional.empty();
-        return new MemberState(version, startedMs, isActive, isLeader, logPosition, damage, hasData != 0, freeBytes, snapshots);
+        // That of release 0.11 ends here.
+        final boolean hasMemory = in.read() > 0;
+        final Optional<MemberMemory> memory = !hasMemory ? Optional.empty()
+            : Optional.of(new MemberMemory(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong()));
+        return new MemberState(
+            version, startedMs, isActive, isLeader, logPosition, damage, hasData != 0, freeBytes, snapshots, memory);
     }
 
     public void write(final DataOutputStream out) throws IOException {
@@ -57,6 +64,14 @@ public record MemberState(
             out.writeLong(snapshots.get().completePosition());
             out.writeLong(snapshots.get().pendingPosition());
             out.writeLong(snapshots.get().dueSinceMs());
+        }
+        out.writeBoolean(memory.isPresent());
+        if (memory.isPresent()) {
+            out.writeLong(memory.get().heapMax());
+            out.writeLong(memory.get().heapUsed());
+            out.writeLong(memory.get().heapLive());
+            out.writeLong(memory.get().limit());
+            out.writeLong(memory.get().room());
         }
     }
 }

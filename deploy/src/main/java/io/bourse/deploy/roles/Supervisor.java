@@ -30,6 +30,8 @@ public final class Supervisor {
     private static final List<Integer> TOLD_TO_STOP = List.of(0, 129, 130, 143);
     private static final int UNKNOWN = -1;
     private static final int LAST_WORDS = 2;
+    /** The JVM prints this and exits with 3, which otherwise means that a member is damaged. */
+    private static final String OUT_OF_HEAP = "Terminating due to java.lang.OutOfMemoryError";
 
     private final DataFolder folder;
     private final boolean isRestarting;
@@ -117,11 +119,14 @@ public final class Supervisor {
             final int exitCode = exitCode();
             final long pauseMs = pause.after(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs));
             isEndKnown = true;
-            isLasting = !isRestarting || isLasting(role.name(), exitCode);
+            final String lastWords = LogTail.of(role.logFile(), LAST_WORDS);
+            final boolean isOutOfHeap = lastWords.contains(OUT_OF_HEAP);
+            isLasting = !isRestarting || !isOutOfHeap && isLasting(role.name(), exitCode);
             dueNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
             final String text = role.name() + " ended" + (exitCode == UNKNOWN ? "" : " with exit code " + exitCode)
                 + (isLasting ? " and is not restarted automatically" : " and is started again after " + pauseMs + " ms")
-                + "; last output: " + LogTail.of(role.logFile(), LAST_WORDS);
+                + (isOutOfHeap ? "; its heap is exhausted, so start the exchange with a larger one" : "")
+                + "; last output: " + lastWords;
             LOGGER.warn(text);
             role.noteEnd(new RoleExit(pause.ends(), isLasting, text));
         }
