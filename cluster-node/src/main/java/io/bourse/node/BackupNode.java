@@ -72,8 +72,8 @@ public final class BackupNode implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Supplier<Retention> retention;
     private final AtomicReference<CatchUp> catchUp = new AtomicReference<>(new CatchUp());
-    private final BackupSource backupSource = new BackupSource();
     private final Thread thread = new Thread(this::run, "backup");
+    private BackupSource backupSource;
     private EmbeddedDriver driver;
     private Archive archive;
     private ClusterBackup backup;
@@ -300,6 +300,7 @@ public final class BackupNode implements AutoCloseable {
 
     private void copy(final AeronArchive local, final MemberArchives members) throws IOException, InterruptedException {
         checkSource(local, members);
+        backupSource = new BackupSource(KeptSnapshots.read(folder.cluster().toPath()).newestPosition());
         backupContext = backupContext();
         backup = ClusterBackup.launch(backupContext);
         final ArchivePurge purge = new ArchivePurge("backup", local);

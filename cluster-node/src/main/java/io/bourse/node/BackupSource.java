@@ -16,12 +16,18 @@ final class BackupSource implements ClusterBackupEventsListener {
     private volatile OptionalInt memberId = OptionalInt.empty();
     private boolean isLeader;
     private boolean hasPassedLeader;
+    private long copiedSnapshotPosition;
 
     /** Makes Aeron ask the next member. An exception is the only way in which a listener can decline a response. */
     static final class LeaderPassedException extends RuntimeException {
         LeaderPassedException(final int leaderId) {
             super("member " + leaderId + " leads, so the next member is asked for the copy");
         }
+    }
+
+    /** @param copiedSnapshotPosition the log position of the newest snapshot that the backup has; negative if it has none */
+    BackupSource(final long copiedSnapshotPosition) {
+        this.copiedSnapshotPosition = copiedSnapshotPosition;
     }
 
     /** The member that was accepted last. It may be called on any thread. */
@@ -39,6 +45,8 @@ final class BackupSource implements ClusterBackupEventsListener {
             throw new LeaderPassedException(source.id());
         }
         memberId = OptionalInt.of(source.id());
+        // Aeron fetches what stays in this list. It would fetch the older snapshot of a late member again after every query.
+        snapshots.removeIf(snapshot -> snapshot.logPosition() < copiedSnapshotPosition);
     }
 
     @Override
@@ -60,6 +68,6 @@ final class BackupSource implements ClusterBackupEventsListener {
 
     @Override
     public void onUpdatedRecordingLog(final RecordingLog log, final List<RecordingLog.Snapshot> snapshots) {
-        // A member that has served its snapshot may still lack the log.
+        snapshots.forEach(snapshot -> copiedSnapshotPosition = Math.max(copiedSnapshotPosition, snapshot.logPosition()));
     }
 }
