@@ -24,6 +24,10 @@ install_common_tools() {
   for server in redis-server=7.2 redis-server=8.8 valkey-server=9.1; do
     install_conda "test-redis/${server/=/-}" "${server%=*}" "$server"
   done
+  # The oldest and the newest supported PostgreSQL, with their tools.
+  export BOURSE_TEST_POSTGRES="$CACHE/test-postgres"
+  install_conda test-postgres/15 pg_dump postgresql=15
+  install_conda test-postgres/18 pg_dump postgresql=18
   wait "$installing"
   scripts/lint.sh --install
   # Earlier releases are built from the history.

@@ -87,12 +87,40 @@ groups:
           summary: 'Less than 20 % of the disk is free on {{ $labels.instance }}'
           description: 'Below 5 % on a majority of the members, new orders are rejected. Runbook: Full disk.'
       - alert: BourseHeapLow
-        expr: jvm_gc_live_data_size_bytes{role="member"} / jvm_gc_max_data_size_bytes{role="member"} > 0.8
+        expr: jvm_gc_live_data_size_bytes{job="bourse"} / jvm_gc_max_data_size_bytes > 0.7
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: 'Live data fill more than 80 % of the heap for long-lived objects on {{ $labels.instance }}'
-          description: 'All members hold the same state, so they would fail together. Raise their heap, and restart them one by one.'
+          summary: 'Live data fill more than 70 % of the heap for long-lived objects on {{ $labels.instance }}'
+          description: 'The role exits when its heap is full, and all members would do so together. Raise the heap, and restart them one by one.'
+      - alert: BourseMemberMemoryShort
+        expr: bourse_member_memory_short == 1
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} has too little free memory for its snapshot writer'
+          description: 'It pauses for each snapshot. Give its host or container twice the heap, and 2 GB more.'
+      - alert: BourseVacuumBlocked
+        expr: bourse_database_snapshot_age > 500000
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A reader or a replica has kept PostgreSQL from removing old rows for 500,000 transactions'
+          description: 'History grows faster meanwhile. Runbook: Vacuum or replica behind.'
+      - alert: BourseWraparoundNear
+        expr: bourse_database_unfrozen_age > 500000000
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'PostgreSQL has used a quarter of its transaction ids since it last froze its oldest rows'
+          description: 'It stops writing when they run out. Runbook: Vacuum or replica behind.'
+      - alert: BourseReplicaBehind
+        expr: bourse_database_slot_bytes > 10000000000
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'PostgreSQL keeps more than 10 GB of its log for a replication slot'
+          description: 'Its disk fills up meanwhile. Runbook: Vacuum or replica behind.'
       - alert: BourseUserMemoryLow
         expr: 'max(bourse_counter{what="memory: users"}) / max(bourse_counter{what="memory: limit of users"}) > 0.6'
         for: 1m
@@ -157,7 +185,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'No reconciliation has completed for three hours, or none ever'
-          description: 'Run bourse reconcile on that host to see why. Runbook: Reconcile.'
+          description: 'Run bourse check stores on that host to see why. Runbook: Reconcile.'
       - alert: BourseBackupOld
         expr: >-
           time() - max(bourse_backup_timestamp_seconds or bourse_counter{what="backup: completed at"}) > 24 * 3600
@@ -173,14 +201,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'The last verification has found backups that cannot be restored'
-          description: 'Take a backup, which repairs what it can, and run bourse cluster backup verify. Runbook: Restore a backup.'
+          description: 'Take a backup, which repairs what it can, and run bourse check backups. Runbook: Restore a backup.'
       - alert: BourseBackupUnverified
         expr: 'time() - max(bourse_backup_verified_timestamp_seconds or bourse_counter{what="backup: verified at"}) > 8 * 24 * 3600'
         for: 1h
         labels: {severity: ticket}
         annotations:
           summary: 'The backups were not verified for eight days, or never'
-          description: 'Run bourse cluster backup verify to see why. Runbook: Restore a backup.'
+          description: 'Run bourse check backups to see why. Runbook: Restore a backup.'
       - alert: BourseWithdrawalUnreported
         expr: max(bourse_gateway_unreported_withdrawal_seconds > 600)
         for: 1m

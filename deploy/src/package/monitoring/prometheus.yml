@@ -12,7 +12,7 @@ scrape_configs:
       - targets: ['10.0.0.11:9402', '10.0.0.12:9402', '10.0.0.13:9402']   # gateways
       - targets: ['10.0.0.11:9403', '10.0.0.12:9403']                     # persistence
       - targets: ['10.0.0.11:9404', '10.0.0.12:9404']                     # market-data
-  # The node exporter of the host that runs bourse reconcile and bourse cluster backup with --metrics-file.
+  # The node exporter of the host that runs bourse check stores and bourse cluster backup with --metrics-file.
   - job_name: node
     static_configs:
       - targets: ['10.0.0.11:9100']

@@ -23,8 +23,12 @@ tests:
       - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="+Inf"}', values: '0+100x90'}
       - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+5000x90'}
       - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '0+1x90'}
-      - {series: 'jvm_gc_live_data_size_bytes{instance="a:9401",role="member"}', values: '81x90'}
-      - {series: 'jvm_gc_max_data_size_bytes{instance="a:9401",role="member"}', values: '100x90'}
+      - {series: 'jvm_gc_live_data_size_bytes{job="bourse",instance="a:9402",role="gateway"}', values: '71x90'}
+      - {series: 'jvm_gc_max_data_size_bytes{job="bourse",instance="a:9402",role="gateway"}', values: '100x90'}
+      - {series: 'bourse_member_memory_short{instance="a:9401"}', values: '1x90'}
+      - {series: 'bourse_database_snapshot_age{instance="a:9403"}', values: '500001x90'}
+      - {series: 'bourse_database_unfrozen_age{instance="a:9403"}', values: '500000001x90'}
+      - {series: 'bourse_database_slot_bytes{instance="a:9403"}', values: '10000000001x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: users"}', values: '61x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: limit of users"}', values: '100x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '51x90'}
@@ -43,7 +47,7 @@ tests:
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 27}]
+        exp_samples: [{labels: '{}', value: 31}]
   - name: a reconciliation is old, and there has never been a backup
     interval: 1m
     input_series:
@@ -109,8 +113,8 @@ tests:
       - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="+Inf"}', values: '0+1000x90'}
       - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+1x90'}
       - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '3x90'}
-      - {series: 'jvm_gc_live_data_size_bytes{instance="a:9401",role="member"}', values: '79x90'}
-      - {series: 'jvm_gc_max_data_size_bytes{instance="a:9401",role="member"}', values: '100x90'}
+      - {series: 'jvm_gc_live_data_size_bytes{job="bourse",instance="a:9401",role="member"}', values: '69x90'}
+      - {series: 'jvm_gc_max_data_size_bytes{job="bourse",instance="a:9401",role="member"}', values: '100x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: users"}', values: '59x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: limit of users"}', values: '100x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '49x90'}

@@ -64,8 +64,9 @@ final class GenerateJooq {
                     .withInputSchema("public")
                     .withOutputSchemaToDefault(true)
                     .withIncludes(".*")
-                    .withExcludes("flyway_.*|.*_view|decimal_amount|ns_time|klines_.+|bar_start|make_.*bars|month_.+|archiv(e|able)_.+" +
-                        "|unpack.*|all_.+_blocks|put_open_blocks|ledger_rows_page"))
+                    .withExcludes("flyway_.*|.*_view|decimal_amount|ns_time|klines_.+|bar_start|make_.*bars|month_.+" +
+                        "|archiv(e|able)_.+|unpack.*|all_.+_blocks|put_open_blocks|ledger_rows_page" +
+                        "|.*_between|newest_order.*|time_ns|block_span|first_public_order_row_id"))
                 .withGenerate(new Generate()
                     .withDeprecated(false)
                     .withComments(false)

@@ -29,6 +29,16 @@ public final class CommandTelemetry {
         /** Persistence has measured its database, in bytes. */
         default void onDatabaseSize(final long bytes) {
         }
+
+        /**
+         * Persistence has measured what the server cannot clean up.
+         *
+         * @param snapshotAge the transactions whose old rows a reader or a replica still needs
+         * @param unfrozenAge the transactions since the oldest row that no vacuum has frozen
+         * @param slotBytes   the write-ahead log that is kept for the slowest replication slot
+         */
+        default void onDatabaseBacklog(final long snapshotAge, final long unfrozenAge, final long slotBytes) {
+        }
     }
 
     private static volatile Listener[] listeners = {};
@@ -73,6 +83,13 @@ public final class CommandTelemetry {
     public static void databaseSize(final long bytes) {
         for (final Listener listener : listeners) {
             listener.onDatabaseSize(bytes);
+        }
+    }
+
+    /** See {@link Listener#onDatabaseBacklog}. */
+    public static void databaseBacklog(final long snapshotAge, final long unfrozenAge, final long slotBytes) {
+        for (final Listener listener : listeners) {
+            listener.onDatabaseBacklog(snapshotAge, unfrozenAge, slotBytes);
         }
     }
 }

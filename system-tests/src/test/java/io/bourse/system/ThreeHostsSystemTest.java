@@ -36,7 +36,8 @@ final class ThreeHostsSystemTest {
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
     /** These need hundreds of megabytes of state, or concern no runbook. The file alerts-test.yml checks their rules. */
     private static final Set<String> OF_NO_RUNBOOK =
-        Set.of("BourseHeapLow", "BourseUserMemoryLow", "BoursePaymentMemoryHigh", "BourseProposalWaits", "BourseMemberPaused",
+        Set.of("BourseMemberMemoryShort", "BourseVacuumBlocked", "BourseWraparoundNear", "BourseReplicaBehind",
+            "BourseHeapLow", "BourseUserMemoryLow", "BoursePaymentMemoryHigh", "BourseProposalWaits", "BourseMemberPaused",
             "BourseSnapshotLate");
     /** The first fields of an OTLP span in hexadecimal: trace id, span id, optional parent id, and the start of the name. */
     private static final Pattern SPAN = Pattern.compile("0a10(.{32})1208(.{16})(?:2208(.{16}))?2a..(.{14})");

@@ -24,6 +24,10 @@ final class CommandMetrics implements CommandTelemetry.Listener {
     private final Map<ResultCode, Timer> commands = new EnumMap<>(ResultCode.class);
     private final MeterRegistry registry;
     private volatile long databaseBytes;
+    private volatile Backlog backlog;
+
+    private record Backlog(long snapshotAge, long unfrozenAge, long slotBytes) {
+    }
 
     CommandMetrics(final MeterRegistry registry) {
         this.registry = registry;
@@ -52,6 +56,20 @@ final class CommandMetrics implements CommandTelemetry.Listener {
         if (isFirst) {
             Gauge.builder("bourse.database.bytes", this, it -> it.databaseBytes)
                 .description("Size of the database, which the writing persistence measures once a minute").register(registry);
+        }
+    }
+
+    @Override
+    public void onDatabaseBacklog(final long snapshotAge, final long unfrozenAge, final long slotBytes) {
+        final boolean isFirst = backlog == null;
+        backlog = new Backlog(snapshotAge, unfrozenAge, slotBytes);
+        if (isFirst) {
+            Gauge.builder("bourse.database.snapshot.age", this, it -> it.backlog.snapshotAge)
+                .description("Transactions whose old rows a reader or a replica keeps from the vacuum").register(registry);
+            Gauge.builder("bourse.database.unfrozen.age", this, it -> it.backlog.unfrozenAge)
+                .description("Transactions since the oldest row that no vacuum has frozen").register(registry);
+            Gauge.builder("bourse.database.slot.bytes", this, it -> it.backlog.slotBytes)
+                .description("Write-ahead log that PostgreSQL keeps for its slowest replication slot").register(registry);
         }
     }
 }

@@ -39,6 +39,8 @@ import static io.bourse.persistence.database.Postgres.texts;
 public final class DatabaseExport {
     private static final String COMMENT = "Bourse tables of version ";
     private static final String VERSION = "select version from flyway_schema_history order by installed_rank desc limit 1";
+    /** Later migrations have changed no column. */
+    private static final int PRESENT_TABLES_VERSION = 711;
     private static final String FORMAT = " (format csv, header)";
     /** The file is synced in such portions, because one large sync would hold up the log of a member on the same disk. */
     private static final int SYNC_LENGTH = 1024 * 1024;
@@ -178,7 +180,7 @@ public final class DatabaseExport {
     static void load(final Statement statement, final Path file, final List<String> tables) throws IOException, SQLException {
         try (ZipFile zip = new ZipFile(file.toFile())) {
             final String version = texts(statement, VERSION).getFirst();
-            if (!version.equals(version(zip))) {
+            if (!hasSameTables(Integer.parseInt(version(zip)), Integer.parseInt(version))) {
                 throw new IllegalStateException("the export has tables of version " + version(zip) + ", the database of " +
                     version + ": take a newer export, or restore this one into a new database");
             }
@@ -209,14 +211,23 @@ public final class DatabaseExport {
         }
     }
 
-    /** All tables in an order in which they can be filled: months first, and each after those that it references. */
+    /**
+     * All tables in an order in which they can be filled: months first, and each after those that it references. The tables of
+     * other roles are not the exchange's, and it may have no right to read them.
+     */
     static List<String> tables(final Statement statement) throws SQLException {
         return texts(statement, """
             with recursive ordered (id, depth) as (
                 select oid, 0 from pg_class where relnamespace = 'public'::regnamespace and relkind in ('r', 'p')
                     and not relispartition and relname not in ('flyway_schema_history', 'database_sizes')
                 union select conrelid, depth + 1 from ordered join pg_constraint on confrelid = id and conrelid <> id)
-            select id::regclass::text from ordered group by id order by max(depth), id::regclass::text <> 'months', 1""");
+            select id::regclass::text from ordered join pg_class on oid = id
+            where relowner = (select relowner from pg_class where oid = to_regclass('public.flyway_schema_history'))
+            group by id order by max(depth), id::regclass::text <> 'months', 1""");
+    }
+
+    private static boolean hasSameTables(final int exportVersion, final int databaseVersion) {
+        return exportVersion == databaseVersion || exportVersion >= PRESENT_TABLES_VERSION && exportVersion < databaseVersion;
     }
 
     private static CheckedInputStream open(final ZipFile zip, final ZipEntry entry) throws IOException {

@@ -6,6 +6,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.SortField;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.postgresql.PGConnection;
@@ -36,23 +37,26 @@ public final class Export {
     /** The data to export. */
     public enum Kind {
         /** Orders, sorted by order id. */
-        ORDERS("orders_view", "symbol", "time", "order_id"),
+        ORDERS("orders_view", "orders_between", "symbol", "time", "order_id"),
         /** Trades, sorted by market and trade id. */
-        TRADES("trades_view", "symbol", "time", "symbol", "trade_id"),
+        TRADES("trades_view", null, "symbol", "time", "symbol", "trade_id"),
         /** Ledger entries, sorted by event. Account -1 holds the assets outside the exchange. */
-        LEDGER("ledger_view", "instrument", "time", "event_sequence", "account_id"),
+        LEDGER("ledger_view", "ledger_between", "instrument", "time", "event_sequence", "account_id"),
         /** The entries of the futures ledger, sorted by event. */
-        FUTURES("futures_entries_view", "symbol", "time", "event_sequence"),
+        FUTURES("futures_entries_view", null, "symbol", "time", "event_sequence"),
         /** Bars, sorted by market and start. */
-        BARS("klines_view", "symbol", "start", "symbol", "start");
+        BARS("klines_view", null, "symbol", "start", "symbol", "start");
 
         private final String view;
+        /** The function that skips the blocks of other times; null if the view has no blocks. */
+        private final String between;
         private final String market;
         private final String time;
         private final List<String> order;
 
-        Kind(final String view, final String market, final String time, final String... order) {
+        Kind(final String view, final String between, final String market, final String time, final String... order) {
             this.view = view;
+            this.between = between;
             this.market = market;
             this.time = time;
             this.order = List.of(order);
@@ -98,9 +102,12 @@ public final class Export {
     public static long writeParquet(
         final Postgres postgres, final Selection selection, final Path file, final Runnable onRow)
         throws IOException, SQLException {
-        try (Connection connection = postgres.openForLongWork("bourse-export")) {
+        try (Connection connection = postgres.openForLongWork("bourse-export");
+            Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
-            return ParquetFile.write(connection, query(Postgres.dsl(connection), selection), file, onRow);
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            return ParquetFile.write(
+                connection, query(Postgres.dsl(connection), selection), DecimalPlaces.read(statement)::of, file, onRow);
         }
     }
 
@@ -123,7 +130,20 @@ public final class Export {
         final List<SortField<Object>> order =
             kind.order.stream().map(name -> DSL.field(DSL.name(name)).asc()).toList();
         return dsl.renderInlined(
-            dsl.select(DSL.asterisk()).from(DSL.table(DSL.name(kind.view))).where(wanted).orderBy(order));
+            dsl.select(DSL.asterisk()).from(source(selection)).where(wanted).orderBy(order));
+    }
+
+    private static Table<?> source(final Selection selection) {
+        final boolean isWhole = selection.from == null && selection.to == null;
+        if (isWhole || selection.kind.between == null) {
+            return DSL.table(DSL.name(selection.kind.view));
+        }
+        return DSL.table("{0}({1}, {2})", DSL.name(selection.kind.between), bound(selection.from, "-infinity"),
+            bound(selection.to, "infinity"));
+    }
+
+    private static Field<String> bound(final Instant time, final String otherwise) {
+        return DSL.inline(time == null ? otherwise : time.toString());
     }
 
     private static Field<String> text(final String name) {

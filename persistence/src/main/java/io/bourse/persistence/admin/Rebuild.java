@@ -26,11 +26,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 import static io.bourse.persistence.database.Layout.CHECKPOINT;
@@ -47,6 +52,7 @@ import static io.bourse.persistence.database.Postgres.texts;
 public final class Rebuild {
     private static final List<String> WITH_ACCOUNTS = Stream.concat(TABLES.stream(), AccountTable.NAMES.stream()).toList();
     private static final String SCHEMA = "rebuild";
+    private static final String DIGEST = "select sum(hashtextextended(t::text, 0)::numeric) from %s.%s t";
     private static final String LOCK_NOT_AVAILABLE = "55P03";
     private static final long LOCK_KEY = Layout.LOCK_KEY + 1;
     private static final int BATCH_EVENTS = 32_768;
@@ -146,20 +152,15 @@ public final class Rebuild {
                 addImportedBars(statement);
                 follow(agent, source, storedSequence(statement, ""));
                 removeArchived(statement);
-                // The row lock on the checkpoint stops persistence, so that both sets of tables are at the same event.
-                connection.setAutoCommit(false);
-                follow(agent, source, storedSequence(statement, " for update"));
-                // Before the import, the users of an earlier release are in no event.
-                final List<String> tables = number(statement, "select count(opened) from " + SCHEMA + ".accounts_status") > 0
-                    ? WITH_ACCOUNTS : TABLES;
-                final List<Result> results = compare(statement, tables);
+                final List<Result> results = compare(connection, statement, sequence -> follow(agent, source, sequence));
                 final boolean isDifferent = results.stream().anyMatch(result -> result.differentCount > 0);
                 if (isReplacing && isDifferent) {
-                    replace(statement, tables);
-                }
-                connection.commit();
-                connection.setAutoCommit(true);
-                if (isReplacing && isDifferent) {
+                    // The row lock on the checkpoint stops persistence, so that both sets of tables are at the same event.
+                    connection.setAutoCommit(false);
+                    follow(agent, source, storedSequence(statement, " for update"));
+                    replace(statement, tables(statement));
+                    connection.commit();
+                    connection.setAutoCommit(true);
                     // Persistence caches balances that may have been replaced. It reconnects and reads them again.
                     statement.execute("select pg_terminate_backend(pid) from pg_stat_activity" +
                         " where datname = current_database() and application_name = '" + Persistence.APPLICATION_NAME + "'");
@@ -186,14 +187,20 @@ public final class Rebuild {
             " from unnest('{" + String.join(",", Layout.VIEWS) + "}'::regclass[]) v");
         statement.execute("set search_path = " + SCHEMA + ", public");
         for (final String table : WITH_ACCOUNTS) {
-            statement.execute("create table " + SCHEMA + "." + table + " (like public." + table + " including all)" +
-                (byMonth.contains(table) ? " partition by range (timestamp_ns)" : ""));
+            createLike(statement, table, byMonth.contains(table));
         }
         statement.execute(String.join("", views));
-        statement.execute("create table " + SCHEMA + ".database_sizes (like public.database_sizes including all)");
-        statement.execute("create table " + SCHEMA + "." + CHECKPOINT + " (like public." + CHECKPOINT + " including all)");
+        createLike(statement, "database_sizes", false);
+        createLike(statement, CHECKPOINT, false);
         statement.execute("insert into " + CHECKPOINT + " values ('persistence', 0, 0, 0, 0, 0)");
         statement.execute("insert into accounts select * from public.accounts where account_id <= 0");
+    }
+
+    /** Publications and replicas leave out unlogged tables. A partitioned table has no rows itself. */
+    private static void createLike(final Statement statement, final String table, final boolean isByMonth) throws SQLException {
+        final String definition = SCHEMA + "." + table + " (like public." + table + " including all)";
+        statement.execute(isByMonth ? "create table " + definition + " partition by range (timestamp_ns)"
+            : "create unlogged table " + definition);
     }
 
     private void load(final Statement statement, final Path export) throws IOException, SQLException {
@@ -269,21 +276,46 @@ public final class Rebuild {
             ". Nothing was changed: " + cause.getMessage(), cause);
     }
 
-    private List<Result> compare(final Statement statement, final List<String> tables) throws SQLException {
+    /** Before the import, the users of an earlier release are in no event. */
+    private static List<String> tables(final Statement statement) throws SQLException {
+        return number(statement, "select count(opened) from " + SCHEMA + ".accounts_status") > 0 ? WITH_ACCOUNTS : TABLES;
+    }
+
+    /**
+     * Compares a snapshot of the existing tables with the new ones at its event, while persistence keeps writing. That snapshot
+     * is older than the last new rows, so a second connection reads those.
+     */
+    private List<Result> compare(final Connection connection, final Statement existing, final LongConsumer followTo)
+        throws SQLException {
+        final Map<String, Long> rowCounts = new LinkedHashMap<>();
+        final Set<String> different = new HashSet<>();
+        connection.setAutoCommit(false);
+        existing.execute("set transaction isolation level repeatable read");
+        followTo.accept(storedSequence(existing, ""));
+        try (Connection second = postgres.openForLongWork("bourse-rebuild"); Statement rebuilt = second.createStatement()) {
+            for (final String table : tables(rebuilt).stream().map(Layout::contentsOf).distinct().toList()) {
+                rowCounts.put(table, number(rebuilt, "select count(*) from " + SCHEMA + "." + table));
+                if (!texts(existing, DIGEST.formatted("public", table)).equals(texts(rebuilt, DIGEST.formatted(SCHEMA, table)))) {
+                    different.add(table);
+                    existing.execute("create unlogged table " + SCHEMA + ".former_" + table + " as table public." + table);
+                }
+                progress.accept(String.format(Locale.ROOT, "%s: %,d rows compared", table, rowCounts.get(table)));
+            }
+        }
+        connection.commit();
+        connection.setAutoCommit(true);
         final List<Result> results = new ArrayList<>();
-        for (final String table : tables.stream().map(Layout::contentsOf).distinct().toList()) {
-            final String digest = "select sum(hashtextextended(t::text, 0)::numeric) from %s." + table + " t";
-            final long rowCount = number(statement, "select count(*) from " + SCHEMA + "." + table);
-            final boolean isSame = 1 == number(statement, "select ((" + digest.formatted("public") + ") is not distinct from (" +
-                digest.formatted(SCHEMA) + "))::int");
-            final String difference =
-                "select count(*) from (select * from %s." + table + " except all select * from %s." + table + ") d";
-            results.add(new Result(table, rowCount, isSame ? 0 : Math.max(
-                number(statement, difference.formatted("public", SCHEMA)),
-                number(statement, difference.formatted(SCHEMA, "public")))));
-            progress.accept(String.format(Locale.ROOT, "%s: %,d rows compared", table, rowCount));
+        for (final Map.Entry<String, Long> table : rowCounts.entrySet()) {
+            final String name = table.getKey();
+            results.add(new Result(name, table.getValue(), different.contains(name) ? differentCount(existing, name) : 0));
         }
         return results;
+    }
+
+    private static long differentCount(final Statement statement, final String table) throws SQLException {
+        final String surplus = "select count(*) from (table " + SCHEMA + ".%s except all table " + SCHEMA + ".%s) d";
+        return Math.max(number(statement, surplus.formatted("former_" + table, table)),
+            number(statement, surplus.formatted(table, "former_" + table)));
     }
 
     private void replace(final Statement statement, final List<String> tables) throws SQLException {

@@ -141,7 +141,7 @@ public final class Retention {
         for (final Map.Entry<String, String> source : sources.entrySet()) {
             final Path file = folder.resolve(source.getKey() + ".parquet");
             final long rowCount =
-                ParquetFile.write(statement.getConnection(), "select * from " + source.getValue(), file, () -> { });
+                ParquetFile.write(statement.getConnection(), "select * from " + source.getValue(), _ -> 0, file, () -> { });
             FileSync.sync(file);
             progress.accept(String.format(Locale.ROOT, "%s: %,d rows", file, rowCount));
         }

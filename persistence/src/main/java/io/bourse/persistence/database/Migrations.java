@@ -6,7 +6,6 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
-import org.jooq.exception.DataAccessException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,10 +15,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.bourse.persistence.jooq.Tables.DATABASE_SIZES;
-
 /** Migrates the tables of a database to the version of this program. */
 public final class Migrations {
+    /** The oldest supported major version of PostgreSQL, which has MERGE. */
+    public static final int SERVER_VERSION_MIN = 15;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(Migrations.class);
     private static final int CONNECT_RETRIES = 10;
     private static final int RETRY_PAUSE_SECONDS_MAX = 3;
@@ -48,11 +48,11 @@ public final class Migrations {
     public static Connection openMigrated(final Postgres postgres, final String applicationName) throws SQLException {
         final Connection connection = postgres.open(applicationName);
         try {
-            if (!SignUps.hasColumn(Postgres.dsl(connection), DATABASE_SIZES.BYTES)) {
+            if (!hasNewestFunction(connection)) {
                 run(postgres);
             }
             return connection;
-        } catch (final IllegalStateException | DataAccessException failure) {
+        } catch (final IllegalStateException | SQLException failure) {
             connection.close();
             throw new SQLException(failure.getMessage(), failure);
         }
@@ -73,6 +73,7 @@ public final class Migrations {
             configuration.getConfigurationExtension(PostgreSQLConfigurationExtension.class).setTransactionalLock(false);
             final Flyway flyway = configuration.load();
             refuse(flyway, postgres);
+            requireVersion(flyway, postgres);
             final int count = flyway.migrate().migrationsExecuted;
             if (count > 0) {
                 LOGGER.info("applied {} migrations to {}", count, postgres);
@@ -81,6 +82,24 @@ public final class Migrations {
             // Flyway lays its message out over many lines.
             throw new IllegalStateException("cannot prepare the database " + postgres + ": " +
                 failure.getMessage().strip().replaceAll("\\s*\\R[-\\s]*", "; "), failure);
+        }
+    }
+
+    private static boolean hasNewestFunction(final Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return Postgres.number(statement, "select count(to_regproc('newest_orders'))") > 0;
+        }
+    }
+
+    private static void requireVersion(final Flyway flyway, final Postgres postgres) {
+        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+            final int version = connection.getMetaData().getDatabaseMajorVersion();
+            if (version < SERVER_VERSION_MIN) {
+                throw new IllegalStateException("the database " + postgres + " runs on PostgreSQL " + version +
+                    ": upgrade it to " + SERVER_VERSION_MIN + " or later");
+            }
+        } catch (final SQLException failure) {
+            throw new IllegalStateException("cannot prepare the database " + postgres + ": " + failure.getMessage(), failure);
         }
     }
 
@@ -96,8 +115,8 @@ public final class Migrations {
         history.addAll(Layout.VIEWS);
         history.addAll(List.of(Layout.CHECKPOINT, "imported_klines", "archived_days", "archived_order_keys", "database_sizes",
             "flyway_schema_history"));
-        history.addAll(Postgres.texts(statement,
-            "select quote_ident(viewname) from pg_views where schemaname = 'public' and viewname like '%_view'"));
+        history.addAll(Postgres.texts(statement, "select quote_ident(viewname) from pg_views where schemaname = 'public'" +
+            " and viewname like '%_view' and pg_has_role(viewowner, 'usage')"));
         for (final String grantee : all) {
             statement.execute("grant select on " + String.join(", ", history) + " to " + grantee);
         }

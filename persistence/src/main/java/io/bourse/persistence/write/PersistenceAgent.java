@@ -17,6 +17,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.NanoClock;
 import org.jooq.DSLContext;
+import org.jooq.Record4;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
@@ -84,6 +85,7 @@ public final class PersistenceAgent implements Agent {
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> new Thread(task, "persistence-writer"));
 
     private final Custody custody = new Custody();
+    private final FailureLog failures = new FailureLog();
     /** The batch that is being filled. */
     private EventBatch batch = new EventBatch(custody);
     /** The batch that is being written, or spare. */
@@ -195,6 +197,7 @@ public final class PersistenceAgent implements Agent {
             .fetchSingle()
             .value1();
         if (!locked) {
+            failures.onSuccess();
             announce("standing by: another instance writes to this database");
             retryAtNs = nowNs + STANDBY_RETRY_NS;
             return 0;
@@ -299,7 +302,10 @@ public final class PersistenceAgent implements Agent {
     private void noteSize(final long nowNs) {
         if (nowNs - sizeDueNs >= 0) {
             sizeDueNs = nowNs + SIZE_INTERVAL_NS;
-            CommandTelemetry.databaseSize(Routines.noteDatabaseSize(dsl.configuration()));
+            final Record4<Long, Integer, Integer, Long> health = dsl.select(Routines.noteDatabaseSize(),
+                Routines.oldestSnapshotAge(), Routines.unfrozenAge(), Routines.slotBacklogBytes()).fetchSingle();
+            CommandTelemetry.databaseSize(health.value1());
+            CommandTelemetry.databaseBacklog(health.value2(), health.value3(), health.value4());
         }
     }
 
@@ -321,6 +327,7 @@ public final class PersistenceAgent implements Agent {
         CommandTelemetry.committed(otherBatch.to().eventSequence(), writeBeganNs);
         source.confirm(otherBatch.to().nextPosition());
         retryPauseNs = RETRY_NS_MIN;
+        failures.onSuccess();
     }
 
     private void changeBatches() {
@@ -335,7 +342,8 @@ public final class PersistenceAgent implements Agent {
             return;
         }
         disconnect();
-        announce("PostgreSQL is unreachable (" + firstLine(failure) + "): trying again, nothing is lost");
+        failures.onFailure(firstLine(failure), sqlState, clock.nanoTime());
+        announced = "";
         retryAtNs = clock.nanoTime() + retryPauseNs;
         retryPauseNs = Math.min(2 * retryPauseNs, RETRY_NS_MAX);
     }

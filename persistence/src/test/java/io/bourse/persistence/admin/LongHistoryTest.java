@@ -236,8 +236,13 @@ class LongHistoryTest {
         }
         final Map<String, String> highest = ParquetReader.readMetadata(file.toFile()).getBlocks().getFirst().getColumns().stream()
             .collect(Collectors.toMap(column -> column.getPath().toDotString(), column -> column.getStatistics().maxAsString()));
-        assertEquals(text(database, "select round(max(price), 18) from trades_view"), highest.get("high"));
+        assertEquals(text(database, "select round(max(price), 2) from trades_view"), highest.get("high"));
         assertEquals("2030-04-01T00:00:00.000000+0000", highest.get("start"));
+    }
+
+    @Test
+    void shouldShowAllPlacesOfALargeAmount() throws Exception {
+        assertEquals("9.223372036854775807", text(database, "select decimal_amount(9223372036854775807, 18)"));
     }
 
     @Test

@@ -203,12 +203,32 @@ class PackedHistoryTest {
             .filter(result -> result.differentCount() > 0).toList());
     }
 
+    private void assertFindsByTime() throws SQLException {
+        final List<String> times = new ArrayList<>(List.of("'-infinity'", "'infinity'"));
+        times.addAll(texts(rows, "(select time from orders_view union all select time from ledger_view)").stream()
+            .map(row -> row.replaceAll("\\(\"|\"\\)", "'")).toList());
+        for (int i = 0; i < 10; i++) {
+            final String from = times.get(i == 0 ? 0 : random.nextInt(times.size()));
+            final String to = times.get(i == 0 ? 1 : random.nextInt(times.size()));
+            for (final String name : List.of("orders", "ledger")) {
+                final String call = "%s_between(%s, %s)".formatted(name, from, to);
+                assertIterableEquals(
+                    texts(rows, "(select * from %s_view where time >= %s and time < %s)".formatted(name, from, to)),
+                    texts(packed, call), call);
+            }
+            final int count = random.nextInt(200);
+            assertIterableEquals(texts(rows, "(select * from orders_view order by order_id desc limit " + count + ")"),
+                texts(packed, "newest_orders(" + count + ")"));
+        }
+    }
+
     private void assertSame() throws SQLException {
         for (final String view : List.of("orders", "order_amendments", "ledger_entries", "orders_view", "ledger_view",
             "order_events_view", "archived_ledger", STATEMENTS,
             "(select account_of_order(order_id), first_order_id(timestamp_ns) from orders where order_id % 20 = 0)")) {
             assertIterableEquals(texts(rows, view), texts(packed, view), view);
         }
+        assertFindsByTime();
         final List<OrderRow> all = allOrders();
         try (History expected = new History(rows, InstantSource.system());
             History actual = new History(packed, InstantSource.system())) {

@@ -33,11 +33,12 @@ class RebuildTest {
 
     private final EventLog log = new EventLog();
     private Postgres database;
+    private SimulatedMarket market;
 
     @BeforeEach
     void fill() throws Exception {
         database = TestPostgres.shared().newDatabase();
-        final SimulatedMarket market = new SimulatedMarket(log, Seeds.seed(), 5);
+        market = new SimulatedMarket(log, Seeds.seed(), 5);
         AgentSteps.apply(database, log);
         final long minuteMs = Instant.ofEpochSecond(0, log.timeNs()).toEpochMilli() / 60_000 * 60_000;
         assertTrue(PastBars.insert(database.url(), database.user(), null, "SOL_USDC", List.of(
@@ -93,6 +94,21 @@ class RebuildTest {
         assertTrue(ahead.getMessage().contains("of another exchange, or ahead"), ahead.getMessage());
 
         assertEquals(before, digest());
+    }
+
+    @Test
+    void shouldLetPersistenceWriteWhileItCompares() throws Exception {
+        final long before = log.eventSequence();
+
+        final List<Rebuild.Result> results = new Rebuild(database, log::open, step -> {
+            if (step.startsWith("trades: ")) {
+                market.run(100);
+                AgentSteps.apply(database, log);
+            }
+        }, SILENCE_NS).run(null, false);
+
+        assertTrue(TestPostgres.count(database, "select event_sequence from consumer_checkpoint") > before);
+        assertEquals(List.of(), results.stream().filter(result -> result.differentCount() > 0).toList());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.RowProgress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.Stores;
+import io.bourse.persistence.admin.ArchivedRows;
 import io.bourse.persistence.admin.DatabaseExport;
 import io.bourse.persistence.admin.Export;
 import io.bourse.persistence.database.Postgres;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -104,12 +106,27 @@ public final class ExportCommand implements Callable<Integer> {
         if (kind == Kind.DATABASE) {
             return String.format(Locale.ROOT, "all tables at event %,d", DatabaseExport.write(postgres, file).eventSequence());
         }
+        final long rowCount = writeRows(postgres, selection);
+        final ArchivedRows archived = ArchivedRows.of(postgres, selection);
+        if (archived.isWhole() && rowCount == 0) {
+            throw new StartupException("this time was archived, and its rows are in " + place(archived.files()));
+        }
+        return String.format(Locale.ROOT, "%,d rows", rowCount)
+            + (archived.files().isEmpty() ? "" : "; further rows were archived, and are in " + place(archived.files()));
+    }
+
+    private static String place(final List<String> files) {
+        final String names = files.size() == 1 ? files.getFirst() : files.getFirst() + " to " + files.getLast();
+        return names + " below the folder that bourse archive was given with --to";
+    }
+
+    private long writeRows(final Postgres postgres, final Export.Selection selection) throws IOException, SQLException {
         final RowProgress progress = new RowProgress(System.err, "written");
         if (file != null && file.toString().endsWith(".parquet")) {
-            return String.format(Locale.ROOT, "%,d rows", Export.writeParquet(postgres, selection, file, progress));
+            return Export.writeParquet(postgres, selection, file, progress);
         }
         try (OutputStream out = open(progress)) {
-            return String.format(Locale.ROOT, "%,d rows", Export.writeCsv(postgres, selection, out));
+            return Export.writeCsv(postgres, selection, out);
         }
     }
 
