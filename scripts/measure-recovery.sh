@@ -110,7 +110,7 @@ stop_second_site() {
   wait
 }
 
-trap 'stop_second_site; "$BOURSE" cluster down --data data >> commands.log 2>&1' EXIT
+trap 'stop_second_site; "$BOURSE" down --data data >> commands.log 2>&1' EXIT
 {
   # The members must keep the whole backlog, or the second backup would start again from a new export.
   "$BOURSE" cluster up --no-demo --members 1 --heap 6g --event-history $HISTORY_MB --log-history $HISTORY_MB --data data
@@ -131,10 +131,10 @@ await is_stored 1000
 echo "backlog: $(($(last_event) - first_event)) events"
 measure "backup of the backlog" "${backup[@]}"
 du -sm data backup store
-"$BOURSE" cluster down --data data >> commands.log 2>&1
+"$BOURSE" down --data data >> commands.log 2>&1
 confirm_copy >> commands.log 2>&1
-measure "verification" "$BOURSE" cluster backup verify --data data --store store
-measure "verification with --restore" "$BOURSE" cluster backup verify --data data --store store --restore --work-dir .
+measure "verification" "$BOURSE" check backups --data data --store store
+measure "verification with --restore" "$BOURSE" check backups --data data --store store --restore --work-dir .
 
 measure "promotion" "$BOURSE" cluster promote --config second/$SECOND_SITE/bourse.conf
 start_role gateway

@@ -106,7 +106,7 @@ public final class LogReplay implements StateAuditListener {
      */
     public void completeSnapshot(final List<DirectBuffer> placeholder, final SnapshotSink sink) {
         if (SnapshotPlaceholder.sampleHash(placeholder.getLast()) != new StateSamples(engine, ingress.accounts(), audit).hash()) {
-            throw new IllegalStateException("the log does not lead to the member's live state; run bourse cluster audit");
+            throw new IllegalStateException("the log does not lead to the member's live state; run bourse check members");
         }
         placeholder.subList(0, placeholder.size() - 1).forEach(message -> sink.write(message, message.capacity()));
         new SnapshotPublisher(sink).publish(engine, ingress.accounts(), events, stream);

@@ -61,7 +61,7 @@ class DamageTest {
                     assertTrue(third.waitFor(20, TimeUnit.SECONDS));
                     assertEquals(MemberExit.DAMAGED.code(), third.exitValue());
                     final String said = Files.readString(cluster.output(THIRD));
-                    assertTrue(said.contains("cluster-node: archive ") && said.contains("./bourse cluster repair N"), said);
+                    assertTrue(said.contains("cluster-node: archive ") && said.contains("./bourse cluster replace N"), said);
                     Files.move(cluster.dataDir(THIRD), folder.resolve("aside-" + streamId));
                     third = cluster.startProcess(THIRD);
                     deposit(gateway, 5);

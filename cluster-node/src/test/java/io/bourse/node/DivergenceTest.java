@@ -95,7 +95,7 @@ class DivergenceTest {
         assertTrue(member.waitFor(40, TimeUnit.SECONDS), () -> "still runs: " + read(cluster));
         assertEquals(MemberExit.DIVERGED.code(), member.exitValue(), () -> read(cluster));
         assertTrue(read(cluster).contains(
-            "the majority has a different hash. If all others are healthy, ./bourse cluster repair 2"),
+            "the majority has a different hash. If all others are healthy, ./bourse cluster replace 2"),
             () -> read(cluster));
         for (int i = 0; i < BENT; i++) {
             assertTrue(cluster.node(i).isRunning());

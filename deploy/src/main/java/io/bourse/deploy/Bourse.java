@@ -6,12 +6,10 @@ import io.bourse.deploy.admin.CommandAudit;
 import io.bourse.deploy.admin.OperatorCommand;
 import io.bourse.deploy.admin.StressCommand;
 import io.bourse.deploy.admin.WalletCommand;
-import io.bourse.deploy.admin.doctor.DoctorCommand;
 import io.bourse.deploy.admin.history.ArchiveCommand;
 import io.bourse.deploy.admin.history.BookCommand;
 import io.bourse.deploy.admin.history.ExportCommand;
 import io.bourse.deploy.admin.history.RebuildCommand;
-import io.bourse.deploy.admin.history.ReconcileCommand;
 import io.bourse.deploy.admin.history.ReservesCommand;
 import io.bourse.deploy.admin.history.SqlCommand;
 import io.bourse.deploy.admin.importing.ImportCommand;
@@ -28,16 +26,18 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
+import java.util.Optional;
+
 /** The commands behind {@code ./bourse}. Exit codes: 0 success, 1 failure with a message, 2 invalid command line. */
 @Command(
     name = "bourse",
     description = "Runs and manages a Bourse exchange.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, TopCommand.class, ClusterCommand.class,
-        LoadCommand.class, SnapshotCommand.class, SqlCommand.class, ReconcileCommand.class, RebuildCommand.class,
+        LoadCommand.class, SnapshotCommand.class, SqlCommand.class, CheckCommand.class, RebuildCommand.class,
         ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
-        DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, DoctorCommand.class,
-        StressCommand.class, HelpCommand.class})
+        DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, StressCommand.class,
+        EarlierNames.Doctor.class, EarlierNames.Reconcile.class, HelpCommand.class})
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */
     static final String LOG_CONFIGURATION_PROPERTY = "logback.configurationFile";
@@ -60,9 +60,21 @@ public final class Bourse implements Runnable {
     static int execute(final String... args) {
         return withVersion(commandLine(args.length == 0 ? "" : args[0]))
             .setCaseInsensitiveEnumValuesAllowed(true)
-            .setExecutionStrategy(new CommandAudit())
+            .setExecutionStrategy(Bourse::execute)
             .setExecutionExceptionHandler((failure, command, result) -> report(failure, command))
             .execute(args);
+    }
+
+    /** An option before the name of a subcommand would have no effect. */
+    private static int execute(final CommandLine.ParseResult parsed) {
+        for (CommandLine.ParseResult level = parsed; level.hasSubcommand(); level = level.subcommand()) {
+            final Optional<CommandLine.Model.OptionSpec> early = level.matchedOptions().stream().findFirst();
+            if (early.isPresent() && level.commandSpec().userObject() instanceof CheckCommand) {
+                throw new ParameterException(level.commandSpec().commandLine(),
+                    "write " + early.get().longestName() + " after " + level.subcommand().commandSpec().name());
+            }
+        }
+        return new CommandAudit().execute(parsed);
     }
 
     /** Has only the command of this name, if there is one, because reading the options of all takes half a second. */

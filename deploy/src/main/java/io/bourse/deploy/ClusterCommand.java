@@ -17,16 +17,12 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.recovery.BackupCommand;
 import io.bourse.deploy.recovery.PromoteCommand;
 import io.bourse.deploy.recovery.RestoreCommand;
-import io.bourse.deploy.recovery.members.AuditCommand;
 import io.bourse.deploy.recovery.members.HandoverCommand;
 import io.bourse.deploy.recovery.members.RepairCommand;
 import io.bourse.deploy.recovery.members.ReplaceCommand;
 import io.bourse.deploy.recovery.members.RestartCommand;
-import io.bourse.deploy.recovery.members.SnapshotCommand;
 import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.deploy.roles.RoleProcess;
-import io.bourse.deploy.status.StatusCommand;
-import io.bourse.deploy.status.TopCommand;
 import io.bourse.node.MemberOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -38,7 +34,6 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Runs the exchange on this machine with one process per member and role. */
@@ -46,18 +41,19 @@ import java.nio.file.Path;
     name = "cluster",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {StatusCommand.class, TopCommand.class, SnapshotCommand.class, AuditCommand.class, RepairCommand.class,
-        RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
-        InstallCommand.class, PromoteCommand.class, EventFormatCommand.class, HandoverCommand.class},
-    description = "The exchange on this machine with a process for every member and every role.")
+    subcommands = {RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
+        InstallCommand.class, PromoteCommand.class, EventFormatCommand.class, HandoverCommand.class, RepairCommand.class,
+        EarlierNames.Status.class, EarlierNames.Top.class, EarlierNames.Snapshot.class, EarlierNames.Audit.class,
+        EarlierNames.Down.class, EarlierNames.Shutdown.class},
+    description = "Runs an exchange with a process for each role, and manages its members.")
 public final class ClusterCommand implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing: up, status, top, kill-leader, kill, start, "
-            + "handover, restart, audit, repair, replace, backup, restore, snapshot, shutdown, init, key or down");
+        throw new ParameterException(spec.commandLine(), "a command is missing: up, kill-leader, kill, start, handover, "
+            + "restart, replace, backup, restore, init, install, promote, event-format or key");
     }
 
     @Command(name = "up", mixinStandardHelpOptions = true, description = "Starts every process that is not running, and " +
@@ -88,18 +84,17 @@ public final class ClusterCommand implements Runnable {
         if (isRunning) {
             folder.requireMigrated();
             if (options.isReset()) {
-                throw new StartupException("cannot use --reset while the exchange runs: stop it first with ./bourse cluster " +
-                    "down --data "
+                throw new StartupException("cannot use --reset while the exchange runs: stop it first with ./bourse down --data "
                     + folder.root());
             }
             final Settings running = Settings.ofRunningCluster(folder);
             FolderKind.requireSame(folder, running.identity(), options.identity());
             if (!memberOptions.given().isEmpty() && !memberOptions.given().equals(running.memberOptions())) {
-                throw new StartupException("the members run with other options: stop them first with ./bourse cluster down "
+                throw new StartupException("the members run with other options: stop them first with ./bourse down "
                     + "--data " + folder.root());
             }
             if (!options.gatewayOptions().isEmpty() && !options.gatewayOptions().equals(running.gatewayOptions())) {
-                throw new StartupException("the gateways run with other options: stop them first with ./bourse cluster down "
+                throw new StartupException("the gateways run with other options: stop them first with ./bourse down "
                     + "--data " + folder.root());
             }
             cluster.up(running);
@@ -144,18 +139,6 @@ public final class ClusterCommand implements Runnable {
         return 0;
     }
 
-    @Command(name = "shutdown", mixinStandardHelpOptions = true, description = "Takes a snapshot and stops every process, so "
-        + "that the next start has nothing to replay.")
-    int shutdown(@Mixin final DataOption data) {
-        final LocalCluster cluster = new LocalCluster(data.folder(), new Progress(System.out));
-        // A newer version refuses commands after the snapshot. Without a leader there is no snapshot, and nothing is stopped.
-        if (cluster.leader().isPresent()) {
-            cluster.stopGateways();
-        }
-        SnapshotCommand.take(data.folder());
-        return down(data);
-    }
-
     @Command(name = "key", mixinStandardHelpOptions = true, description = "Writes the key file for a process on a host that " +
         "does not hold the cluster key; creates the cluster key if there is none.")
     int key(
@@ -175,16 +158,6 @@ public final class ClusterCommand implements Runnable {
             throw new StartupException("cannot write the key of " + name + ": " + e.getMessage(), e);
         }
         System.out.println("wrote " + out + ", the key of " + name);
-        return 0;
-    }
-
-    @Command(name = "down", mixinStandardHelpOptions = true, description = "Stops every process.")
-    int down(@Mixin final DataOption data) {
-        final DataFolder folder = data.folderOfAnyRelease();
-        refuseAllInOne(folder);
-        if (Files.exists(folder.run())) {
-            new LocalCluster(folder, new Progress(System.out)).down();
-        }
         return 0;
     }
 

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /** Installs the hosts of {@code cluster init} by ssh. No role starts before all hosts have passed their checks. */
 @Command(name = "install", mixinStandardHelpOptions = true,
     description = "Gives each host what it lacks, by ssh: the package, its configuration and its WireGuard tunnel. Then runs "
-        + "bourse doctor on each, and starts the roles. An installed package or configuration is kept, so it can be repeated.")
+        + "bourse check setup on each, and starts the roles. An installed package or configuration is kept, so it can be "
+        + "repeated.")
 final class InstallCommand implements Callable<Integer> {
     private static final long STEP_MINUTES_MAX = 15;
     private static final String PACKAGE = """
@@ -95,7 +96,7 @@ final class InstallCommand implements Callable<Integer> {
             }
         }
         for (final Path folder : folders) {
-            require(folder, "checks", "runuser -u bourse -- bourse doctor");
+            require(folder, "checks", "runuser -u bourse -- bourse check setup");
         }
         for (final Path folder : isOnlyInstalling ? List.<Path>of() : folders) {
             final HostFile host = HostFile.read(HostFile.in(folder));

@@ -70,7 +70,7 @@ class CommandsTest {
         try (ControlPort _ = new ControlPort(new ClusterEndpoints(List.of("127.0.0.1"), portBase), 0,
             ClusterKey.read(host.resolve("secrets/cluster-key")), (action, content) -> {
                 assertEquals(ControlPort.Action.STATE, action);
-                return new MemberState("0.1.0", 1, true, true, 0, "", true, 0, Optional.empty())::write;
+                return new MemberState("0.1.0", 1, true, true, 0, "", true, 0, Optional.empty(), Optional.empty())::write;
             })) {
             assertRefused("run version 0.1.0, which cannot run beside", "cluster", "restart", "--config", host + "/bourse.conf");
         }
@@ -145,7 +145,6 @@ class CommandsTest {
         }
         folder.pidFile("member-1").write(ProcessHandle.current());
         assertRefused("member-1 runs as process", "up", "--data", data());
-        assertRefused("cluster down", "down", "--data", data());
     }
 
     @Test

@@ -111,7 +111,7 @@ class ScriptTest {
         assertEquals(1, test.exitCode, test.text);
         assertTrue(test.text.contains("test needs the source tree"), test.text);
         final Run help = run(installation.resolve("bourse"), Map.of(), "help");
-        assertTrue(help.text.contains("  bourse doctor") && help.text.contains(installation + "/docs/README.md"), help.text);
+        assertTrue(help.text.contains("  bourse check") && help.text.contains(installation + "/docs/README.md"), help.text);
         assertFalse(help.text.matches("(?s).*(JDK|Maven|bourse test|\\./bourse ).*"), help.text);
     }
 

@@ -152,7 +152,7 @@ final class MemberCareSystemTest {
     private static void repair(final ExchangeProcess exchange, final String member) {
         exchange.kill("member-" + member);
         final String said = exchange.command("repair", member).ok().output();
-        assertTrue(said.contains("their logs do not reach back to the beginning"), said);
+        assertTrue(said.contains("copied snapshot, log and events"), said);
         assertTrue(said.contains("member-" + member + " takes part"), said);
     }
 

@@ -176,7 +176,7 @@ final class StandbySystemTest {
         exchange.command("start", "2").ok();
         Await.until("the end of member-2", PATIENCE, () -> exchange.process("member-2").isEmpty());
         final String log = Files.readString(exchange.data().resolve("log/member-2.log"));
-        assertTrue(log.contains("is damaged; if the other members are healthy, ./bourse cluster repair N"), log);
+        assertTrue(log.contains("is damaged; if the other members are healthy, ./bourse cluster replace N"), log);
         final CommandResult different = exchange.command("audit");
         assertTrue(different.exitCode() == 4 && different.output().contains("verdict: DIFFERENT"), different.output());
 
@@ -187,7 +187,7 @@ final class StandbySystemTest {
         exchange.awaitReady();
         Await.until("members 0 and 1 to be in step", PATIENCE,
             () -> members(exchange, "role").equals(Set.of("LEADER", "FOLLOWER", "DOWN")));
-        assertTrue(exchange.command("repair", "2").ok().output().contains("has copied everything and follows"));
+        assertTrue(exchange.command("repair", "2").ok().output().contains("member-2 takes part"));
         placeThroughBoth(exchange);
         assertTrue(exchange.command("audit").ok().output().contains("verdict: EQUAL"));
     }

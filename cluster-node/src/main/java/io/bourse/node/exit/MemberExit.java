@@ -8,9 +8,9 @@ public enum MemberExit {
     FAILED(1),
     /** Invalid options. */
     WRONG_OPTIONS(2),
-    /** The data on disk is damaged: {@code ./bourse cluster repair}. */
+    /** The data on disk is damaged: {@code ./bourse cluster replace}. */
     DAMAGED(3),
-    /** State or events differ from those of the other members: {@code ./bourse cluster repair}. */
+    /** State or events differ from those of the other members: {@code ./bourse cluster replace}. */
     DIVERGED(4),
     /** Cannot join the leader's log any more; a restart helps. */
     STUCK(5),

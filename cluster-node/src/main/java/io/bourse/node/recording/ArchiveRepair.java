@@ -163,7 +163,7 @@ public final class ArchiveRepair {
 
     private NodeException damaged(final String what) {
         return new NodeException(MemberExit.DAMAGED, "archive " + archive + " is damaged; if the other members are healthy," +
-            " ./bourse cluster repair N moves this member's folder aside and copies all data from them. Nothing of it is" +
+            " ./bourse cluster replace N moves this member's folder aside and copies all data from them. Nothing of it is" +
             " served. " + what);
     }
 }

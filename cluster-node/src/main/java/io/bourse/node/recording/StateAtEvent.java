@@ -195,7 +195,7 @@ public final class StateAtEvent {
         @Override
         public void onDifference(final String what) {
             throw new NodeException(
-                "replaying the log gives a different state than the members reported; run ./bourse cluster audit: " +
+                "replaying the log gives a different state than the members reported; run ./bourse check members: " +
                 what);
         }
     }

@@ -67,6 +67,7 @@ public final class CommandAudit implements IExecutionStrategy {
 
     private static boolean isAudited(final CommandLine command) {
         return AUDITED.contains(command.getCommandName())
+            || command.getCommandName().equals("down") && command.getParseResult().hasMatchedOption("--snapshot")
             || command.getCommand() instanceof final EventFormatCommand format && format.isInstruction()
             || command.getCommand() instanceof final WalletCommand wallet && wallet.isInstruction();
     }

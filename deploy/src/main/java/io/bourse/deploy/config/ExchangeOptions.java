@@ -139,16 +139,7 @@ public final class ExchangeOptions {
         if (!HEAP.matcher(heap).matches()) {
             throw new StartupException("--heap must be a number with m or g, such as 4g, not " + heap);
         }
-        if (httpPort < 1 || httpPort > 65_535) {
-            throw new StartupException("--http-port must be 1 to 65535, not " + httpPort);
-        }
-        if (binaryPort != 0 && binaryPort < Ports.BINARY_PORT_MIN || binaryPort > Ports.BINARY_PORT_MAX) {
-            throw new StartupException(
-                "--binary-port must be " + Ports.BINARY_PORT_MIN + " to " + Ports.BINARY_PORT_MAX + ", not " + binaryPort);
-        }
-        if (clusterPortBase != 0 && (clusterPortBase < 1024 || clusterPortBase > 65_000)) {
-            throw new StartupException("--cluster-port-base must be 1024 to 65000, not " + clusterPortBase);
-        }
+        Ports.requireValid(httpPort, binaryPort, clusterPortBase);
     }
 
     /** Number of members: the option if given, else that of the folder, else three. */

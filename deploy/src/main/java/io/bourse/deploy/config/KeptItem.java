@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Everything that must be kept to recover an exchange. Backups, {@code doctor} and the manual follow this list. */
+/** Everything that must be kept to recover an exchange. Backups, {@code check setup} and the manual follow this list. */
 public enum KeptItem {
     MEMBERS("the members' log, snapshots and events", Backup.ALWAYS, HostRole.MEMBER, "`data-dir` of a member", "member-?"),
     DATABASE("the database", Backup.ALWAYS, HostRole.PERSISTENCE, "PostgreSQL", "postgres"),

@@ -52,6 +52,20 @@ public final class Ports {
         }
     }
 
+    /** Checks the ranges of the options. The last two may be 0. */
+    public static void requireValid(final int httpPort, final int binaryPort, final int clusterPortBase) {
+        if (httpPort < 1 || httpPort > 65_535) {
+            throw new StartupException("--http-port must be 1 to 65535, not " + httpPort);
+        }
+        if (binaryPort != 0 && binaryPort < BINARY_PORT_MIN || binaryPort > BINARY_PORT_MAX) {
+            throw new StartupException(
+                "--binary-port must be " + BINARY_PORT_MIN + " to " + BINARY_PORT_MAX + ", not " + binaryPort);
+        }
+        if (clusterPortBase != 0 && (clusterPortBase < 1024 || clusterPortBase > 65_000)) {
+            throw new StartupException("--cluster-port-base must be 1024 to 65000, not " + clusterPortBase);
+        }
+    }
+
     /**
      * First port of the cluster: the requested one, or that of the first free block.
      *

@@ -190,7 +190,7 @@ public record Settings(
                 Identity.valueOf(lines.get(8)), lines.get(9), options.get(false), options.get(true));
         } catch (final IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new StartupException("cannot read " + file(folder) + ": " + e
-                + "; stop what runs with ./bourse cluster down --data " + folder.root(), e);
+                + "; stop what runs with ./bourse down --data " + folder.root(), e);
         }
     }
 

@@ -155,7 +155,7 @@ public final class LocalCluster {
         final String name = which.matches("\\d+") ? "member-" + which : which;
         if (!name.matches("[a-z]+(-[a-z]+)?(-\\d+)?") || !Files.exists(folder.conf().resolve(name + ".conf"))) {
             throw new StartupException("there is no " + name + " in " + folder.root() + "; specify the number of a member, or " +
-                "a name from ./bourse cluster status");
+                "a name from ./bourse status");
         }
         return name;
     }
@@ -163,7 +163,7 @@ public final class LocalCluster {
     /** Kills the leader's process with SIGKILL, and waits for the next leader and for the gateway. */
     public void killLeader() {
         final int leader = leader().orElseThrow(
-            () -> new StartupException("there is no leader now; see ./bourse cluster status"));
+            () -> new StartupException("there is no leader now; see ./bourse status"));
         final ProcessHandle process = role("member-" + leader).process().orElseThrow();
         role("member-" + leader).dismiss();
         Processes.signal(process, "KILL");
@@ -172,7 +172,7 @@ public final class LocalCluster {
         final boolean isElected = Processes.await(() -> leaderOtherThan(leader).isPresent(), 30_000);
         if (!isElected) {
             throw new StartupException(
-                "no new leader after 30 s: a majority of the members must run; see ./bourse cluster status");
+                "no new leader after 30 s: a majority of the members must run; see ./bourse status");
         }
         progress.step("member " + leader().orElseThrow() + " leads, " + (progress.elapsedMs() - killedMs) + " ms after the kill");
         RunFile.read(folder).ifPresent(run -> {
@@ -199,13 +199,16 @@ public final class LocalCluster {
             .filter(counters -> counters.role() == Cluster.Role.LEADER).isPresent();
     }
 
-    /** Stops all gateways, so that no more commands arrive. */
-    public void stopGateways() {
-        RoleProcess.all(folder).stream().filter(role -> role.name().startsWith(RoleConfiguration.GATEWAY)).forEach(this::stop);
+    /** Stops all gateways, so that no more commands arrive. Returns the names of those that ran. */
+    public List<String> stopGateways() {
+        final List<RoleProcess> running = RoleProcess.all(folder).stream()
+            .filter(role -> role.name().startsWith(RoleConfiguration.GATEWAY) && role.process().isPresent()).toList();
+        running.forEach(this::stop);
+        return running.stream().map(RoleProcess::name).toList();
     }
 
-    /** Stops all processes, dependents first. */
-    public void down() {
+    /** Stops all processes, dependents first. Returns whether any ran. */
+    public boolean down() {
         final List<String> order = new ArrayList<>(RoleProcess.all(folder).stream().map(RoleProcess::name).toList());
         order.sort(Comparator.comparingInt(LocalCluster::placeInStop).thenComparing(Comparator.naturalOrder()));
         RoleProcess.requested(folder).forEach(RoleProcess::dismiss);
@@ -217,7 +220,7 @@ public final class LocalCluster {
         any |= Servers.endOrphans(folder);
         RunFile.delete(folder);
         folder.removeAeron();
-        progress.say(any ? "everything stopped" : "nothing runs on " + folder.root());
+        return any;
     }
 
     private static int placeInStop(final String name) {

@@ -35,7 +35,7 @@ import java.util.function.Predicate;
 
 /** Updates a backup folder, and adds it to a store. */
 @Command(
-    name = "backup", mixinStandardHelpOptions = true, subcommands = VerifyCommand.class,
+    name = "backup", mixinStandardHelpOptions = true, subcommands = VerifyCommand.EarlierName.class,
     description = "Copies the snapshot, log and events of a running exchange and its PostgreSQL into a folder, and follows the "
         + "members until Ctrl-C. A folder that exists is brought up to date. See ./bourse cluster restore.")
 public final class BackupCommand implements Callable<Integer> {

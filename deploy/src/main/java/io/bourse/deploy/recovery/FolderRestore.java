@@ -6,7 +6,7 @@ import io.bourse.deploy.config.KeptItem;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.recovery.PreparedBackup.Part;
-import io.bourse.deploy.recovery.members.MemberMaintenance;
+import io.bourse.deploy.recovery.members.FolderReplacement;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.Servers;
 import io.bourse.node.BackupNode;
@@ -119,6 +119,6 @@ final class FolderRestore {
     }
 
     private void putAside(final Path path) throws IOException {
-        MemberMaintenance.putAside(path).ifPresent(old -> progress.step("kept " + old));
+        FolderReplacement.putAside(path).ifPresent(old -> progress.step("kept " + old));
     }
 }

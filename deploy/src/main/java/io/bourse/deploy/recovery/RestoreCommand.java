@@ -8,7 +8,7 @@ import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.recovery.PreparedBackup.Part;
-import io.bourse.deploy.recovery.members.MemberMaintenance;
+import io.bourse.deploy.recovery.members.FolderReplacement;
 import io.bourse.deploy.recovery.store.BackupStore;
 import io.bourse.deploy.recovery.store.DamagedObjectException;
 import io.bourse.deploy.roles.RemoteMembers;
@@ -84,7 +84,7 @@ public final class RestoreCommand implements Callable<Integer> {
             }
         } catch (final DamagedObjectException e) {
             throw new StartupException("cannot restore from " + source + ": " + e.getMessage() +
-                "; bourse cluster backup verify shows which times can be restored", e);
+                "; bourse check backups shows which times can be restored", e);
         } catch (final IOException | SQLException | NodeException | IllegalStateException e) {
             throw new StartupException("cannot restore from " + source + ": " + Failures.text(e), e);
         }
@@ -106,7 +106,7 @@ public final class RestoreCommand implements Callable<Integer> {
         try (AutoCloseable _ = folder.lock()) {
             Format2.requireContinuable(folder, saved);
             for (int member = 0; member < folder.members().orElseThrow(); member++) {
-                MemberMaintenance.putAside(folder.member(member)).ifPresent(old -> progress.step("kept " + old));
+                FolderReplacement.putAside(folder.member(member)).ifPresent(old -> progress.step("kept " + old));
                 BackupNode.restore(saved.root(), folder.member(member));
                 progress.step("made " + folder.member(member));
             }

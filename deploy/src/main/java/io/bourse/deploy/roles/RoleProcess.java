@@ -182,8 +182,7 @@ public record RoleProcess(DataFolder folder, String name) {
         for (final RoleProcess role : all(folder)) {
             role.process().ifPresent(process -> {
                 throw new StartupException(folder.root() + " is in use: " + role.name() + " runs as process " + process.pid()
-                    + "; stop it with ./bourse " + (role.name().equals(PidFile.ALL_IN_ONE) ? "" : "cluster ") + "down --data "
-                    + folder.root() + ", or choose another folder with --data DIR");
+                    + "; stop it with ./bourse down --data " + folder.root() + ", or choose another folder with --data DIR");
             });
         }
     }

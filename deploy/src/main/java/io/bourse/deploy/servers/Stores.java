@@ -31,7 +31,7 @@ public record Stores(Postgres postgres, String redisUrl, Supplier<String[]> pers
         }
     }
 
-    private static Stores of(final DataFolder folder) throws IOException {
+    public static Stores of(final DataFolder folder) throws IOException {
         final JsonNode run = RunFile.require(folder);
         final String passwordFile = run.path("postgresPasswordFile").asText();
         final Postgres postgres =

@@ -38,7 +38,7 @@ import java.util.function.Supplier;
     description =
     "Shows processes, the leader, consumer lag and wallets. Exit code 1 unless the gateway is ready or, in a multi-host " +
         "installation, every member and gateway is healthy.")
-public final class StatusCommand implements Callable<Integer> {
+public class StatusCommand implements Callable<Integer> {
     /** JSON field that says whether everything is well. */
     static final String SERVING = "serving";
 

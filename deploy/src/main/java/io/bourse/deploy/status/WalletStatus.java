@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The state of each network, as {@code status}, {@code wallet status} and {@code doctor} show it. */
+/** The state of each network, as {@code status}, {@code wallet status} and {@code check setup} show it. */
 public final class WalletStatus {
     private WalletStatus() {
     }

@@ -29,8 +29,8 @@ final class CommandPages {
     static String commands() {
         final Page page = new Page("Commands", SOURCE).paragraph("""
             These are the commands of `bourse`, which is `./bourse` in a source tree. `bourse help COMMAND` prints the same text.
-            A command exits with 0 on success, 1 on failure and 2 if its command line is invalid. `reconcile` and `cluster audit`
-            exit with 4 if they find differences. The commands for contributors are in [Testing](../contribute/testing.md).""");
+            A command exits with 0 on success, 1 on failure and 2 if its command line is invalid. `check`
+            exits with 4 if it finds differences. The commands for contributors are in [Testing](../contribute/testing.md).""");
         new CommandLine(new Bourse()).getSubcommands().values().forEach(command -> add(page, command));
         return page.toString();
     }

@@ -35,9 +35,9 @@ final class MonitoringPages {
             `_sum`, and those of requests, commands and pauses also have `_bucket`.""")
             .table(List.copyOf(rows.values()), "Metric", "Type", "Labels", "Meaning").paragraph("""
             Every role also exports Aeron's counters of traffic and lost packets as `bourse_aeron_*`, and the usual `jvm_*`,
-            `process_*`, `disk_*` and `logback_*` metrics. With `--metrics-file`, `bourse reconcile` writes
+            `process_*`, `disk_*` and `logback_*` metrics. With `--metrics-file`, `bourse check stores` writes
             `bourse_reconcile_differences` and `bourse_reconcile_timestamp_seconds`, `bourse cluster backup` writes
-            `bourse_backup_timestamp_seconds`, and its `verify` writes `bourse_backup_faults` and
+            `bourse_backup_timestamp_seconds`, and `check backups` writes `bourse_backup_faults` and
             `bourse_backup_verified_timestamp_seconds`. The members serve these three values as `bourse_counter` too, with
             labels that begin with `backup`.""").toString();
     }

@@ -3,10 +3,6 @@ package io.bourse.deploy.admin.doctor;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.ClusterOperator;
-import io.bourse.deploy.config.ConfigOption;
-import io.bourse.deploy.config.HostFile;
-import io.bourse.deploy.config.HostRole;
-import io.bourse.deploy.servers.Stores;
 import io.bourse.gateway.users.RefusedException;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
@@ -23,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 import static io.bourse.deploy.admin.doctor.Report.Level.FAILURE;
 import static io.bourse.deploy.admin.doctor.Report.Level.WARNING;
@@ -32,20 +30,20 @@ final class ControlChecks {
     private static final Duration BACKUP_AGE_MAX = Duration.ofHours(25);
     private static final Duration VERIFICATION_AGE_MAX = Duration.ofDays(8);
 
-    private final HostFile host;
+    private final Supplier<ClusterOperator> connector;
+    private final DatabaseChecks.Source stores;
     private final Report report;
 
-    ControlChecks(final HostFile host, final Report report) {
-        this.host = host;
+    ControlChecks(final Supplier<ClusterOperator> connector, final DatabaseChecks.Source stores, final Report report) {
+        this.connector = connector;
+        this.stores = stores;
         this.report = report;
     }
 
-    void run() {
-        try (ClusterOperator members = ConfigOption.connect(ConfigOption.operator(host))) {
+    void run(final Optional<Path> masterKeyFile) {
+        try (ClusterOperator members = connector.get()) {
             final Registry registry = Registry.of(members);
-            if (host.has(HostRole.GATEWAY)) {
-                checkMasterKey(registry);
-            }
+            masterKeyFile.ifPresent(file -> checkMasterKey(registry, file));
             checkBackups(registry.get(Row.Backups.class, Index.BACKUPS.path()).orElse(Row.Backups.NONE));
             final boolean isStrict = registry.hasStrictControls();
             report.check(isStrict, WARNING, "controls", "strict controls are " + (isStrict ? "on" : "off"),
@@ -63,8 +61,7 @@ final class ControlChecks {
         }
     }
 
-    private void checkMasterKey(final Registry registry) {
-        final Path file = host.file(HostRole.GATEWAY, "master-key-file");
+    private void checkMasterKey(final Registry registry, final Path file) {
         try {
             final String fingerprint = new Users(registry, file, Duration.ZERO).checkMasterKey();
             report.check(true, FAILURE, "master key", "fingerprint " + fingerprint, "");
@@ -78,7 +75,7 @@ final class ControlChecks {
         report.check(backups.completed().plus(BACKUP_AGE_MAX).isAfter(now), WARNING, "backup",
             "a backup was " + when("completed", backups.completed()), "see docs/operate/backup.md#schedule");
         report.check(backups.verified().plus(VERIFICATION_AGE_MAX).isAfter(now), WARNING, "backup",
-            "the store was " + when("verified", backups.verified()), "run bourse cluster backup verify");
+            "the store was " + when("verified", backups.verified()), "run bourse check backups");
         if (backups.faultCount() > 0) {
             report.check(false, WARNING, "backup", "that verification has found " + backups.faultCount() + " faults",
                 "take a backup, and verify again");
@@ -91,7 +88,7 @@ final class ControlChecks {
 
     /** Only the database lists the assets. */
     private void checkThresholds() {
-        try (Connection connection = Stores.of(host).postgres().open("bourse-doctor");
+        try (Connection connection = stores.get().postgres().open("bourse-doctor");
             Statement statement = connection.createStatement()) {
             final List<String> open = Postgres.texts(statement, "select symbol from assets where symbol not in " +
                 "(select asset from withdrawal_limits where deposit_approval_above is not null) order by 1");

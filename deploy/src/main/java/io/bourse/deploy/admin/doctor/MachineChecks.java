@@ -1,22 +1,20 @@
 package io.bourse.deploy.admin.doctor;
 
-import io.bourse.config.ClusterEndpoints;
+import io.bourse.config.Principal;
 import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
-import io.bourse.deploy.config.HostNames;
 import io.bourse.deploy.config.HostRole;
-import io.bourse.deploy.config.OperatorOptions;
+import io.bourse.deploy.metrics.MemberCounters;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.MemberState;
+import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.media.MediaDriverSettings;
-import jdk.net.ExtendedSocketOptions;
+import io.bourse.node.memory.HostMemory;
+import io.bourse.node.memory.MemberMemory;
+import org.agrona.SystemUtil;
 
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
-import java.net.PortUnreachableException;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,106 +22,94 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.bourse.deploy.admin.doctor.Report.Level.FAILURE;
 import static io.bourse.deploy.admin.doctor.Report.Level.WARNING;
 
-/** Names, network, disk and memory of this host. */
+/** The disk and the memory of this host, and the memory of the members. */
 final class MachineChecks {
-    private static final int ANSWER_MS_MAX = 2_000;
-    /** A host sends about one "port unreachable" per second. */
-    private static final int UDP_ATTEMPTS = 2;
-    /** Distance from the control port to a UDP port of the cluster that no process uses. */
-    private static final int UNUSED_PORT_OFFSET = 1;
     private static final int SYNCS = 21;
     private static final int PAGE_LENGTH = 4_096;
     private static final double SYNC_MS_MAX = 5;
+    private static final String MEMORY = "memory";
+    private static final Pattern HEAP_OPTION = Pattern.compile("-Xmx(\\d+[kKmMgG]?)");
+    /** The script bourse gives this to a role. */
+    private static final String DEFAULT_HEAP = "512m";
 
-    private final HostFile host;
     private final Report report;
-    private boolean hasReachedMember;
 
-    MachineChecks(final HostFile host, final Report report) {
-        this.host = host;
+    MachineChecks(final Report report) {
         this.report = report;
     }
 
-    void run() {
-        final OperatorOptions options = ConfigOption.operator(host);
-        checkNames(options.host());
-        final ClusterEndpoints endpoints = options.endpoints();
-        for (int member = 0; member < endpoints.memberCount(); member++) {
-            final InetSocketAddress control = endpoints.controlAddress(member);
-            if (!control.isUnresolved()) {
-                checkTcp(control);
-                checkUdp(new InetSocketAddress(control.getAddress(), control.getPort() + UNUSED_PORT_OFFSET), endpoints);
-            }
-        }
-        if (host.has(HostRole.MEMBER)) {
-            checkDisk(host.file(HostRole.MEMBER, "data-dir"));
-        }
+    void checkSharedMemory() {
         final long free = Path.of("/dev/shm").toFile().getUsableSpace();
-        report.check(free >= MediaDriverSettings.SHARED_MEMORY_ROOM, WARNING, "memory", "/dev/shm has " + (free >> 20)
+        report.check(free >= MediaDriverSettings.SHARED_MEMORY_ROOM, WARNING, MEMORY, "/dev/shm has " + (free >> 20)
             + " MB free", "the buffers will be files on disk, which is slower; give it 1 GB");
     }
 
-    /** Whether {@link #run} has found a member that runs. */
-    boolean hasReachedMember() {
-        return hasReachedMember;
+    /** A member that runs knows the limit of its own container or service. Otherwise, the limit of this command stands for it. */
+    void checkMembers(final HostFile host, final boolean isAnyRunning) {
+        final int count = isAnyRunning ? ConfigOption.operator(host).endpoints().memberCount() : 0;
+        for (int member = 0; member < count; member++) {
+            checkMember(host, member);
+        }
+        if (!isAnyRunning && host.has(HostRole.MEMBER)) {
+            final HostMemory memory = HostMemory.read();
+            checkLimit("the member", new MemberMemory(configuredHeap(host), 0, 0, memory.limit(), memory.room()));
+        }
     }
 
-    private void checkNames(final String own) {
-        HostNames.requireOneNetwork(host);
-        for (final String name : HostNames.of(host)) {
-            report.check(HostNames.resolve(name).isPresent(), FAILURE, "name", name,
-                "it does not resolve; see DNS or /etc/hosts");
+    void checkMembers(final DataFolder folder) {
+        for (int member = 0; member < folder.members().orElse(0); member++) {
+            final String name = Principal.MEMBER.named(member);
+            MemberCounters.read(folder.aeron(name)).flatMap(MemberCounters::memory).ifPresent(memory -> check(name, memory));
         }
-        boolean isOwn = true;
+    }
+
+    private void checkMember(final HostFile host, final int member) {
+        final String name = Principal.MEMBER.named(member);
         try {
-            new DatagramSocket(new InetSocketAddress(own, 0)).close();
-        } catch (final IOException foreign) {
-            isOwn = false;
+            new RemoteMembers(host).state(member).flatMap(MemberState::memory).ifPresent(memory -> check(name, memory));
+        } catch (final StartupException refused) {
+            report.remind(MEMORY, name + " was not checked: " + refused.getMessage());
         }
-        report.check(isOwn, FAILURE, "address", "this host is " + own,
-            "no interface has that address; is this the folder of another host, or is the tunnel down?");
     }
 
-    /** A refusal comes from the host, so the way is open. A firewall that drops packets leaves silence. */
-    private void checkTcp(final InetSocketAddress control) {
-        String failure = null;
-        try (Socket socket = new Socket()) {
-            socket.connect(control, ANSWER_MS_MAX);
-            hasReachedMember = true;
-        } catch (final IOException e) {
-            failure = e instanceof ConnectException && e.getMessage().contains("refused") ? null : e.getMessage();
+    private void check(final String member, final MemberMemory memory) {
+        report.check(!memory.isHeapLow(), WARNING, MEMORY,
+            member + " keeps " + (memory.heapLive() >> 20) + " MB in a heap of " + (memory.heapMax() >> 20) + " MB",
+            "it exits when that is full; raise the heap of all members, and restart them in turn");
+        checkLimit(member, memory);
+        if (!memory.hasRoomForWriter()) {
+            report.check(false, WARNING, MEMORY, member + " has only " + (memory.room() >> 20) + " MB free for a snapshot writer",
+                "it pauses for each snapshot; give it more memory");
         }
-        report.check(failure == null, FAILURE, "ports", "TCP to " + control.getHostString() + ":" + control.getPort(),
-            failure + "; start that host, or open the port in its firewall");
     }
 
-    private void checkUdp(final InetSocketAddress unused, final ClusterEndpoints endpoints) {
-        final byte[] longest = new byte[MediaDriverSettings.NETWORK_MTU_LENGTH];
-        final String fact = "UDP to " + unused.getHostString() + " with " + longest.length + " bytes";
-        String failure = null;
-        for (int i = 0; i < UDP_ATTEMPTS && (i == 0 || failure != null); i++) {
-            try (DatagramSocket socket = new DatagramSocket()) {
-                socket.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, true).connect(unused);
-                socket.setSoTimeout(ANSWER_MS_MAX);
-                socket.send(new DatagramPacket(longest, longest.length));
-                socket.receive(new DatagramPacket(longest, longest.length));
-            } catch (final PortUnreachableException arrived) {
-                failure = null;
-            } catch (final SocketTimeoutException silence) {
-                failure = "no response; unless ICMP is filtered, open the UDP ports " + endpoints.portBase() + " to "
-                    + endpoints.answerPorts().getLast() + " between all hosts";
-            } catch (final IOException e) {
-                failure = e.getMessage() + "; packets are fragmented unless the MTU is at least 1404, with IPv6 1424";
-            }
+    private void checkLimit(final String member, final MemberMemory memory) {
+        if (memory.limit() == HostMemory.UNKNOWN.limit()) {
+            return;
         }
-        report.check(failure == null, WARNING, "ports, MTU", fact, failure);
+        report.check(memory.limit() >= memory.limitNeeded(), WARNING, MEMORY,
+            member + " may use " + (memory.limit() >> 20) + " MB", "a full heap and its snapshot writer need "
+                + (memory.limitNeeded() >> 20) + " MB; raise the limit or lower the heap");
     }
 
-    private void checkDisk(final Path dataDir) {
+    private static long configuredHeap(final HostFile host) {
+        final String options = Stream.of(HostFile.ALL, HostRole.MEMBER.toString())
+            .map(section -> host.sections().getOrDefault(section, Map.of()).getOrDefault(HostFile.JAVA_OPTIONS, ""))
+            .collect(Collectors.joining(" "));
+        final String last = HEAP_OPTION.matcher(options).results().map(option -> option.group(1))
+            .reduce(DEFAULT_HEAP, (_, later) -> later);
+        return SystemUtil.parseSize(HostFile.JAVA_OPTIONS, last);
+    }
+
+    void checkDisk(final Path dataDir) {
         Path folder = dataDir.getParent();
         while (Files.notExists(folder)) {
             folder = folder.getParent();

@@ -2,8 +2,6 @@ package io.bourse.deploy.admin.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
-import io.bourse.deploy.config.ConfigOption;
-import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.process.HealthCheck;
 import io.bourse.schema.InstrumentState;
 
@@ -11,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Names the terms of perpetuals that the members accept, but under which a promise to customers does not hold. */
@@ -26,9 +25,9 @@ final class PerpetualChecks {
         this.report = report;
     }
 
-    void run(final HostFile host) {
+    void run(final Supplier<List<String>> gatewayUrls) {
         try {
-            final Optional<String> url = ConfigOption.operator(host).gatewayUrls().stream()
+            final Optional<String> url = gatewayUrls.get().stream()
                 .filter(each -> HealthCheck.of(each).status() != 0).findFirst();
             url.ifPresentOrElse(each -> run(RestClient.anonymous(each)), () -> onUnreadable("no gateway responds"));
         } catch (final IllegalArgumentException | UncheckedIOException e) {

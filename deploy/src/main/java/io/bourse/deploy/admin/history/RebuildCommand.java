@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
     name = "rebuild", mixinStandardHelpOptions = true,
     description = "Rebuilds the data in PostgreSQL or Redis from the first event while the exchange runs. PostgreSQL's tables " +
         "are built alongside the existing ones, compared row by row, and replaced in one transaction if they differ. " +
-        "Exit code 0: done, 4: rows differ (with --check), 1: failed, nothing was changed.")
+        "Exit code 0: done, 1: failed, nothing was changed.")
 public final class RebuildCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
     private static final long REDIS_NS_MAX = TimeUnit.HOURS.toNanos(1);
@@ -50,7 +50,7 @@ public final class RebuildCommand implements Callable<Integer> {
         description = "Store to rebuild. With indexes, it only replaces the wide indexes of trades of 0.10.0 by small ones.")
     private Store store;
 
-    @Option(names = "--check", description = "PostgreSQL only: compare without replacing anything.")
+    @Option(names = "--check", hidden = true, description = "The earlier name of check history.")
     private boolean isCheck;
 
     @Option(names = "--from", paramLabel = "FILE", description = "PostgreSQL only: start from this file of ./bourse export " +
@@ -69,7 +69,7 @@ public final class RebuildCommand implements Callable<Integer> {
             throw new StartupException("--from-state is for postgres, without --check and --from");
         }
         return switch (store) {
-            case POSTGRES -> isFromState ? fromState(stores, progress) : postgres(stores, progress);
+            case POSTGRES -> isFromState ? fromState(stores, progress) : postgres(stores, export, isCheck, progress);
             case REDIS -> redis(stores, progress);
             case INDEXES -> indexes(stores, progress);
         };
@@ -90,7 +90,7 @@ public final class RebuildCommand implements Callable<Integer> {
 
     private int redis(final Stores stores, final Progress progress) {
         if (isCheck || export != null) {
-            throw new StartupException("--check and --from are for postgres; ./bourse reconcile compares Redis with the engine");
+            throw new StartupException("--from is for postgres; ./bourse check stores compares Redis with the engine");
         }
         try {
             final long eventSequence = RebuildRequest.run(stores.redisUrl(), REDIS_NS_MAX);
@@ -132,7 +132,7 @@ public final class RebuildCommand implements Callable<Integer> {
         }
     }
 
-    private int postgres(final Stores stores, final Progress progress) {
+    static int postgres(final Stores stores, final Path export, final boolean isCheck, final Progress progress) {
         final List<Rebuild.Result> results;
         try {
             results = Rebuild.run(PersistenceOptions.parse(stores.persistence().get()), export, !isCheck, progress::step);

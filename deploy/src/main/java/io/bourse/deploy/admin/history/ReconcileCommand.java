@@ -34,12 +34,12 @@ import java.util.stream.Stream;
 
 /** Checks that PostgreSQL and Redis agree with the engine. */
 @Command(
-    name = "reconcile", mixinStandardHelpOptions = true,
+    name = "stores", mixinStandardHelpOptions = true,
     description = "Compares balances, open orders and trades in PostgreSQL, and books and newest trades in Redis, with the " +
         "engine's at the same event, the tables of PostgreSQL with each other, and chains with the ledger. " +
         "The exchange keeps running; nothing is " +
         "changed. Exit code 0: equal, 4: different, 1: inconclusive.")
-public final class ReconcileCommand implements Callable<Integer> {
+public class ReconcileCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -10,6 +10,7 @@ import io.bourse.tools.load.Acknowledgements;
 import io.bourse.tools.load.SteadyLoad;
 import io.bourse.tools.load.SteadyLoad.Comparison;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -60,10 +61,13 @@ public final class FailoverCommand implements Callable<Integer> {
         description = "Output file for the chart. Default: ${DEFAULT-VALUE}")
     private Path picture;
 
+    @Mixin
+    private DemoPorts ports;
+
     @Override
     public Integer call() throws Exception {
         requireSane();
-        return new TemporaryCluster().run("failover", picture, this::demonstrate);
+        return new TemporaryCluster(ports).run("failover", picture, this::demonstrate);
     }
 
     private int demonstrate(final DataFolder folder, final LocalCluster cluster)

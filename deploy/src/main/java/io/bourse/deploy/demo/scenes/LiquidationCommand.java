@@ -11,6 +11,7 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -38,9 +39,12 @@ public final class LiquidationCommand implements Callable<Integer> {
         "Output file for the chart. Default: ${DEFAULT-VALUE}")
     private Path picture;
 
+    @Mixin
+    private DemoPorts ports;
+
     @Override
     public Integer call() throws Exception {
-        return new TemporaryCluster().run("liquidation", picture, this::demonstrate);
+        return new TemporaryCluster(ports).run("liquidation", picture, this::demonstrate);
     }
 
     private int demonstrate(final DataFolder folder, final LocalCluster cluster) throws IOException, InterruptedException {

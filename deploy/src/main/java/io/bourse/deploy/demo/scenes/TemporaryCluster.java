@@ -1,7 +1,6 @@
 package io.bourse.deploy.demo.scenes;
 
 import io.bourse.deploy.config.DataFolder;
-import io.bourse.deploy.config.Ports;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.process.Processes;
@@ -26,6 +25,7 @@ final class TemporaryCluster {
     private static final long STOP_TIMEOUT_MS = 10_000;
     private static final int EXIT_INTERRUPTED = 130;
 
+    private final DemoPorts ports;
     private final CountDownLatch end = new CountDownLatch(1);
     /** If set, the logs are kept. */
     private volatile boolean hasFailed;
@@ -35,19 +35,24 @@ final class TemporaryCluster {
         int run(DataFolder folder, LocalCluster cluster) throws IOException, InterruptedException, SQLException;
     }
 
+    TemporaryCluster(final DemoPorts ports) {
+        this.ports = ports;
+    }
+
     /** Returns the exit code of a demonstration, which will write the picture. */
     int run(final String name, final Path picture, final Demonstration demonstration) throws Exception {
         if (!Files.isWritable(picture.toAbsolutePath().getParent())) {
             throw new StartupException("cannot write to the folder " + picture.toAbsolutePath().getParent()
                 + ": choose another location for the chart with --out");
         }
+        final DemoPorts.Chosen chosen = ports.choose(MEMBERS);
         final Progress progress = new Progress(System.out);
         final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-" + name + "-"));
         final Thread thread = Thread.currentThread();
         // Ctrl-C cleans up in the same way as a normal end.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(folder, thread), name + "-stop"));
         try {
-            return demonstration.run(folder, start(folder, progress));
+            return demonstration.run(folder, start(folder, chosen, progress));
         } catch (final Exception e) {
             if (isInterrupted) {
                 return EXIT_INTERRUPTED;
@@ -59,12 +64,11 @@ final class TemporaryCluster {
         }
     }
 
-    private static LocalCluster start(final DataFolder folder, final Progress progress) {
+    private static LocalCluster start(final DataFolder folder, final DemoPorts.Chosen ports, final Progress progress) {
         progress.step("starting " + MEMBERS + " members and all that belongs to an exchange in " + folder.root());
         folder.prepare(MEMBERS);
-        final int httpPort = Ports.freeTcpPort(0);
-        final Settings settings = new Settings(folder, MEMBERS, httpPort, Ports.binaryPort(0, httpPort),
-            Ports.clusterPortBase(0, MEMBERS), false).with(1, false, true, HEAP, List.of());
+        final Settings settings = new Settings(folder, MEMBERS, ports.http(), ports.binary(), ports.clusterBase(), false)
+            .with(1, false, true, HEAP, List.of());
         settings.remember();
         final LocalCluster cluster = new LocalCluster(folder, progress);
         cluster.up(settings);

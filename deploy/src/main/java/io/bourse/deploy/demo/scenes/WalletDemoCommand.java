@@ -13,6 +13,7 @@ import io.bourse.wallet.Wallet;
 import io.bourse.wallet.WalletFolder;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -52,6 +53,9 @@ public final class WalletDemoCommand implements Callable<Integer> {
         description = "The local Ethereum node of Foundry. Default: ${DEFAULT-VALUE}")
     private String anvil;
 
+    @Mixin
+    private DemoPorts ports;
+
     private final Deque<AutoCloseable> running = new ConcurrentLinkedDeque<>();
     private final Progress progress = new Progress(System.out);
     private LocalChain chain;
@@ -70,13 +74,13 @@ public final class WalletDemoCommand implements Callable<Integer> {
     }
 
     private int demonstrate() throws IOException {
+        final DemoPorts.Chosen chosen = ports.choose(1);
         final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-wallet-"));
         // Ctrl-C cleans up in the same way as a normal end.
         running.push(() -> DataFolder.deleteTree(folder.root()));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> CloseHelper.quietCloseAll(running), "demo-stop"));
-        final int httpPort = Ports.freeTcpPort(0);
         final TemporaryExchange exchange =
-            new TemporaryExchange(folder, httpPort, Ports.binaryPort(0, httpPort), Ports.clusterPortBase(0, 1), progress);
+            new TemporaryExchange(folder, chosen.http(), chosen.binary(), chosen.clusterBase(), progress);
         chain = new LocalChain(anvil, Ports.freeTcpPort(0), folder.log().resolve("anvil.log"));
         running.push(chain);
         token = chain.createToken(chain.account(0));

@@ -20,10 +20,10 @@ import java.util.concurrent.Callable;
 
 /** Checks that all members have recorded the same data and that replaying their log reproduces it. */
 @Command(
-    name = "audit", mixinStandardHelpOptions = true,
+    name = "members", mixinStandardHelpOptions = true,
     description = "Compares the members' recordings byte for byte, replays the log through the engine and compares the output. " +
         "Read-only; members may be running or stopped. Exit code 0: equal, 4: different, 1: inconclusive.")
-public final class AuditCommand implements Callable<Integer> {
+public class AuditCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
 
     @Mixin

@@ -7,28 +7,22 @@ import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.process.HealthCheck;
+import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.RoleProcess;
-import io.bourse.node.BackupNode;
-import io.bourse.node.ClusterNode;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Maintenance of single members of a running cluster, one at a time, so that the cluster stays available. */
-public final class MemberMaintenance {
+/** Restarts the processes of a cluster on this machine, one at a time, so that the exchange stays available. */
+final class MemberMaintenance {
     private static final long ACTIVE_TIMEOUT_MS = 120_000;
 
     private final DataFolder folder;
@@ -37,10 +31,36 @@ public final class MemberMaintenance {
     private final LocalCluster cluster;
 
     MemberMaintenance(final DataFolder folder, final Progress progress) {
+        requireProcesses(folder);
         this.folder = folder;
         this.settings = Settings.ofRunningCluster(folder);
         this.progress = progress;
         this.cluster = new LocalCluster(folder, progress);
+    }
+
+    /** Refuses an exchange whose members share one process. */
+    static void requireProcesses(final DataFolder folder) {
+        if (folder.pidFile(PidFile.ALL_IN_ONE).process().isPresent()) {
+            throw new StartupException("what runs on " + folder.root() + " was started by ./bourse up, which cannot start a "
+                + "single member; stop it with ./bourse down, start it with ./bourse cluster up, and try again; all with --data "
+                + folder.root());
+        }
+    }
+
+    static void requireMember(final DataFolder folder, final int member) {
+        final int count = folder.members().orElse(0);
+        if (member < 0 || member >= count) {
+            throw new StartupException("there is no member " + member + ", members are 0 to " + (count - 1));
+        }
+    }
+
+    /** Restarts one member, if the others can go on without it. */
+    void restart(final int member) {
+        requireMember(folder, member);
+        requireActive(IntStream.range(0, settings.members()).filter(other -> other != member).boxed().toList(),
+            "restarting another member would stop the exchange");
+        restart(name(member));
+        awaitActive(member);
     }
 
     /** Restarts every member, followers first. Each restart waits until all other members are active. */
@@ -91,65 +111,8 @@ public final class MemberMaintenance {
             () -> HealthCheck.of(settings.httpUrl()), ACTIVE_TIMEOUT_MS, progress::step);
         if (!areServing) {
             throw new StartupException("not every gateway serves after " + ACTIVE_TIMEOUT_MS / 1000 + " s; the first one says: "
-                + HealthCheck.of(settings.httpUrl()).text() + "; see ./bourse cluster status --data " + folder.root());
+                + HealthCheck.of(settings.httpUrl()).text() + "; see ./bourse status --data " + folder.root());
         }
-    }
-
-    /**
-     * Replaces the folder of a member by a copy from the other members while these keep running. The old folder is kept
-     * under another name.
-     *
-     * @param member    id of the member
-     * @param timeoutMs for the copy
-     */
-    void replace(final int member, final long timeoutMs) {
-        if (member < 0 || member >= settings.members()) {
-            throw new StartupException("there is no member " + member + ": valid ids are 0 to " + (settings.members() - 1));
-        }
-        // A member with a new folder has lost its votes and its acknowledged log entries, so all other members must be
-        // active.
-        requireActive(IntStream.range(0, settings.members()).filter(other -> other != member).boxed().toList(),
-            "a member may only be replaced while all others are healthy");
-        cluster.stopOne(name(member));
-        takeSnapshot();
-        final Path copy = folder.root().resolve(name(member) + ".copy");
-        DataFolder.deleteTree(copy);
-        MemberCopy.of(folder, progress).once(copy, timeoutMs);
-        try {
-            final Path target = folder.member(member);
-            putAside(target);
-            BackupNode.restore(copy, target);
-        } catch (final IOException e) {
-            throw new StartupException("cannot move " + folder.member(member) + " aside: " + e, e);
-        }
-        DataFolder.deleteTree(copy);
-        cluster.startOne(Integer.toString(member));
-        awaitActive(member);
-    }
-
-    /** Renames a folder by adding a timestamp. Does nothing if the folder does not exist. */
-    public static Optional<Path> putAside(final Path path) throws IOException {
-        if (!Files.exists(path)) {
-            return Optional.empty();
-        }
-        final String time = LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss"));
-        Path aside = path.resolveSibling(path.getFileName() + ".replaced-" + time);
-        for (int number = 2; Files.exists(aside); number++) {
-            aside = path.resolveSibling(path.getFileName() + ".replaced-" + time + "-" + number);
-        }
-        return Optional.of(Files.move(path, aside));
-    }
-
-    private void takeSnapshot() {
-        final SnapshotWait wait = SnapshotWait.of(folder);
-        final boolean isTaken = Processes.await(() -> cluster.leader()
-            .filter(leader -> ClusterNode.snapshot(folder.member(leader))).isPresent(), ACTIVE_TIMEOUT_MS);
-        if (!isTaken) {
-            throw new StartupException("no member leads, so no snapshot could be taken; see ./bourse cluster status --data "
-                + folder.root());
-        }
-        wait.await(progress);
-        progress.step("the others have taken a snapshot");
     }
 
     private void requireActive(final List<Integer> members, final String why) {
@@ -161,7 +124,7 @@ public final class MemberMaintenance {
         }
     }
 
-    private void awaitActive(final int member) {
+    void awaitActive(final int member) {
         // Use the highest position of all members: if the stopped member was the leader, there may be no leader now.
         final long wanted = IntStream.range(0, settings.members()).filter(other -> other != member).boxed()
             .map(this::counters).flatMap(Optional::stream).mapToLong(MemberCounters::commitPosition).max().orElse(0);

@@ -31,6 +31,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
  */
 public final class MemberProcess {
     /** Longest time for copying the data of the other members. */
-    private static final long COPY_TIMEOUT_MS = TimeUnit.HOURS.toMillis(6);
+    private static final Duration COPY_TIMEOUT = Duration.ofHours(6);
     private static final long START_TIMEOUT_MS = 60_000;
     /** Time in which the answer to the last command is sent. */
     private static final long EXIT_DELAY_MS = 100;
@@ -118,7 +119,7 @@ public final class MemberProcess {
                 return out -> RecordingTransfer.send(options.memberId(), options.dataDir(), out);
             }
             case RESTART -> restartAfter(() -> { });
-            case REPLACE -> restartAfter(() -> ReplaceCommand.replaceHere(host, new Progress(System.out), COPY_TIMEOUT_MS));
+            case REPLACE -> restartAfter(ReplaceCommand.prepareHere(host, new Progress(System.out), COPY_TIMEOUT)::run);
             case RECEIVE_BACKUP -> receiveBackup(content);
             case STOP -> stop();
             case RESTORE -> restore();
@@ -137,7 +138,7 @@ public final class MemberProcess {
         return new MemberState(SemanticVersion.toString(ApplicationVersion.CURRENT), startedMs, isActive,
             isActive && member.isLeader(), member == null ? -1 : member.commitPosition(), damage,
             Files.exists(options.dataDir()), DiskSpace.free(options.dataDir()),
-            Optional.ofNullable(member).map(ClusterNode::snapshotProgress));
+            Optional.ofNullable(member).map(ClusterNode::snapshotProgress), Optional.ofNullable(member).map(ClusterNode::memory));
     }
 
     private synchronized void receiveBackup(final DataInputStream content) throws IOException {
@@ -189,7 +190,7 @@ public final class MemberProcess {
         }
         restartAfter(() -> {
             try {
-                MemberMaintenance.putAside(options.dataDir()).ifPresent(old -> LOGGER.info("kept the old folder as {}", old));
+                FolderReplacement.putAside(options.dataDir()).ifPresent(old -> LOGGER.info("kept the old folder as {}", old));
                 FileSync.sync(Files.move(received(), options.dataDir()).getParent());
             } catch (final IOException e) {
                 throw new StartupException("cannot replace " + options.dataDir() + ": " + e, e);

@@ -26,11 +26,14 @@ public final class RestartCommand implements Callable<Integer> {
         description = "Then also persistence, market-data, gateways, PostgreSQL and Redis, one after the other.")
     private boolean isEverything;
 
-    @Parameters(paramLabel = "N", arity = "0..1", description = "In an installation: restart only this member, from 0.")
+    @Parameters(paramLabel = "N", arity = "0..1", description = "Restart only this member, from 0.")
     private Integer member;
 
     @Override
     public Integer call() {
+        if (isEverything && member != null) {
+            throw new StartupException("give either --all or the number of a member");
+        }
         final Optional<RemoteMembers> remote = target.host().map(RemoteMembers::new);
         if (remote.isPresent()) {
             if (isEverything) {
@@ -39,11 +42,8 @@ public final class RestartCommand implements Callable<Integer> {
             Optional.ofNullable(member).ifPresentOrElse(remote.get()::restart, remote.get()::restartAll);
             return 0;
         }
-        if (member != null) {
-            throw new StartupException("on this machine, restart one member with ./bourse cluster kill N and start N");
-        }
         final MemberMaintenance care = new MemberMaintenance(target.folder(), new Progress(System.out));
-        care.restartAll();
+        Optional.ofNullable(member).ifPresentOrElse(care::restart, care::restartAll);
         if (isEverything) {
             care.restartOthers();
         }

@@ -1,5 +1,6 @@
 package io.bourse.deploy.recovery.members;
 
+import io.bourse.client.ClusterOperator;
 import io.bourse.config.Principal;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
@@ -10,20 +11,23 @@ import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RemoteMembers;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.node.ClusterNode;
 import io.bourse.node.snapshot.SnapshotProgress;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Waits until the members have written a snapshot. It must be created before the snapshot is requested. */
+/** Requests a snapshot, and waits until enough members have written it. */
 final class SnapshotWait {
     /** A member that has neither begun nor completed the snapshot for this long has missed it or has given it up. */
     private static final long IDLE_MS_MAX = 15_000;
-    private static final long DURATION_MS_MAX = TimeUnit.HOURS.toMillis(6);
+    /** An election ends within this time. */
+    private static final long REQUEST_MS_MAX = 5_000;
     private static final long POLL_INTERVAL_MS = 200;
     private static final long REPORT_INTERVAL_MS = 10_000;
 
@@ -43,7 +47,31 @@ final class SnapshotWait {
             .mapToLong(Reading::commitPosition).max().orElse(SnapshotProgress.NONE);
     }
 
-    static SnapshotWait of(final DataFolder folder) {
+    /** Throws {@link StartupException} if no member leads. */
+    static SnapshotWait request(final DataFolder folder) {
+        RunFile.require(folder);
+        final SnapshotWait wait = of(folder);
+        final boolean isRequested = Processes.await(() -> IntStream.range(0, wait.memberCount)
+            .anyMatch(member -> ClusterNode.snapshot(folder.member(member))), REQUEST_MS_MAX);
+        if (!isRequested) {
+            throw new StartupException(
+                "there is no leader, so no snapshot was taken; see ./bourse status --data " + folder.root());
+        }
+        return wait;
+    }
+
+    /** Requests it over the network. */
+    static SnapshotWait request(final HostFile host) {
+        final SnapshotWait wait = of(host);
+        try (ClusterOperator operator = ConfigOption.connect(ConfigOption.operator(host))) {
+            operator.snapshot();
+        } catch (final IllegalStateException | IllegalArgumentException e) {
+            throw new StartupException(e.getMessage(), e);
+        }
+        return wait;
+    }
+
+    private static SnapshotWait of(final DataFolder folder) {
         return new SnapshotWait(folder.members().orElse(0), member -> {
             final String name = Principal.MEMBER.named(member);
             return folder.pidFile(name).process().or(folder.pidFile(PidFile.ALL_IN_ONE)::process)
@@ -52,7 +80,7 @@ final class SnapshotWait {
         });
     }
 
-    static SnapshotWait of(final HostFile host) {
+    private static SnapshotWait of(final HostFile host) {
         final RemoteMembers remote = new RemoteMembers(host);
         return new SnapshotWait(ConfigOption.operator(host).endpoints().memberCount(), member ->
             remote.state(member).filter(it -> it.logPosition() >= 0).map(it -> new Reading(it.logPosition(), it.snapshots())));
@@ -64,16 +92,35 @@ final class SnapshotWait {
     }
 
     /**
-     * Returns the ids of the members that lack the snapshot, when none is writing it any more.
+     * Waits for a majority, and then at most as long again for the others. Returns the ids of the members that lack the snapshot.
      *
-     * @throws StartupException unless a majority has it
+     * @throws StartupException unless a majority has it in time
      */
-    List<Integer> await(final Progress progress) {
+    List<Integer> awaitMajority(final Progress progress, final Duration timeout) {
+        final long beginMs = progress.elapsedMs();
+        final List<Stage> first = await(progress, timeout.toMillis(), this::hasMajority);
+        if (!hasMajority(first)) {
+            throw new StartupException("members " + lacking(first) + " have not confirmed the snapshot; see their logs");
+        }
+        final long graceMs = Math.max(IDLE_MS_MAX, progress.elapsedMs() - beginMs);
+        return lacking(await(progress, graceMs, _ -> false));
+    }
+
+    /** Returns whether a member other than this one has the snapshot in time. */
+    boolean awaitAnyBut(final int member, final Progress progress, final Duration timeout) {
+        final Predicate<List<Stage>> isEnough =
+            stages -> ids(stages, Stage.COMPLETE::equals).stream().anyMatch(other -> other != member);
+        return isEnough.test(await(progress, timeout.toMillis(), isEnough));
+    }
+
+    /** Also returns when no member writes any more. */
+    private List<Stage> await(final Progress progress, final long timeoutMs, final Predicate<List<Stage>> isEnough) {
         final long beginMs = progress.elapsedMs();
         long writingMs = beginMs;
         long reportedMs = beginMs;
         List<Stage> stages = stages();
-        while (isOpen(stages, progress.elapsedMs() - writingMs) && progress.elapsedMs() - beginMs < DURATION_MS_MAX) {
+        while (!isEnough.test(stages) && isOpen(stages, progress.elapsedMs() - writingMs)
+            && progress.elapsedMs() - beginMs < timeoutMs) {
             if (stages.contains(Stage.WRITING)) {
                 writingMs = progress.elapsedMs();
             }
@@ -84,11 +131,15 @@ final class SnapshotWait {
             Processes.pause(POLL_INTERVAL_MS);
             stages = stages();
         }
-        final List<Integer> lacking = ids(stages, stage -> stage != Stage.COMPLETE);
-        if (2 * lacking.size() > memberCount) {
-            throw new StartupException("members " + lacking + " have not confirmed the snapshot; see their logs");
-        }
-        return lacking;
+        return stages;
+    }
+
+    private boolean hasMajority(final List<Stage> stages) {
+        return 2 * lacking(stages).size() < memberCount;
+    }
+
+    private static List<Integer> lacking(final List<Stage> stages) {
+        return ids(stages, stage -> stage != Stage.COMPLETE);
     }
 
     private static boolean isOpen(final List<Stage> stages, final long idleMs) {
