@@ -10,18 +10,26 @@ import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Random commands under the rules of 0.10 have the results, entries and states that the code of those rules gave them. */
+/** Random commands under the rules of a release have the results, entries and states that the code of those rules gave them. */
 class EarlierRulesTest {
     @Test
     void shouldReplayAsRelease010Did() {
-        assertEquals(-4533884679324282331L, LongStream.range(0, 30).map(EarlierRulesTest::hashOfRun)
-            .reduce(0, (sum, hash) -> 31 * sum + hash));
+        assertEquals(-4533884679324282331L, hashOfRuns(RuleLevel.V0_10, 30));
     }
 
-    private static long hashOfRun(final long seed) {
+    @Test
+    void shouldReplayAsRelease011Did() {
+        assertEquals(-1876953466168530934L, hashOfRuns(RuleLevel.V0_11, 100));
+    }
+
+    private static long hashOfRuns(final RuleLevel level, final int count) {
+        return LongStream.range(0, count).map(seed -> hashOfRun(level, seed)).reduce(0, (sum, hash) -> 31 * sum + hash);
+    }
+
+    private static long hashOfRun(final RuleLevel level, final long seed) {
         final RandomFlow flow = new RandomFlow(seed, 1, 1);
-        flow.hasExits = false;
-        final Desk desk = new Desk(RuleLevel.V0_10);
+        flow.hasExits = level != RuleLevel.V0_10;
+        final Desk desk = new Desk(level);
         desk.drains = false;
         final int budget = (int) flow.pick(2, 5, 1_000);
         desk.run(0, it -> desk.engine.markets().setLimit(it, Limit.EXPIRIES_PER_COMMAND.code(), budget));
