@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 final class MemberMemorySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String BACKGROUND = "--background-snapshots-from=0";
-    private static final long LIMIT_MEGABYTES = 240;
+    private static final long LIMIT_MEGABYTES = 190;
 
     /** A container that runs out of memory loses all its processes. */
     @Test

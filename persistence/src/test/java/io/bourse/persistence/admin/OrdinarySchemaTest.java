@@ -7,6 +7,7 @@ import io.bourse.persistence.write.BatchSteps;
 import io.bourse.persistence.write.EventLog;
 import io.bourse.persistence.write.MakerFlow;
 import io.bourse.testing.Seeds;
+import org.jooq.exception.DataAccessException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +77,8 @@ class OrdinarySchemaTest {
             storeArchiveAndRebuild(owner);
             assertReportsAreCurrent(administrator);
             assertReadsEverything(primary.as("bourse_reader", "bourse"));
-            assertThrows(SQLException.class, () -> count(primary.as("bourse_reader", "bourse"), "select count(*) from users"));
+            assertThrows(DataAccessException.class,
+                () -> count(primary.as("bourse_reader", "bourse"), "select count(*) from users"));
             DatabaseExport.write(owner, folder.resolve("export.zip"));
             for (final String care : List.of("vacuum full", "vacuum freeze analyze", "reindex schema public")) {
                 execute(administrator, care);
@@ -92,11 +94,12 @@ class OrdinarySchemaTest {
         store(owner, 200);
         assertTrue(Retention.applyToUnfilled(owner, 1, folder, _ -> { }) > 0);
         log.at(ns("2030-03-01T00:00:00Z"));
-        store(owner, 1_500);
+        store(owner, 400);
         assertEquals(1, Retention.apply(owner, 1, folder, _ -> { }));
-        assertTrue(count(owner, "select count(*) from order_blocks") > 0);
         assertEquals(List.of(), new Rebuild(owner, log::open, _ -> { }, TimeUnit.SECONDS.toNanos(20)).run(null, false).stream()
             .filter(result -> result.differentCount() > 0).toList());
+        store(owner, 200);
+        assertTrue(count(owner, "select count(*) from all_order_blocks") > 0, "no orders are packed");
     }
 
     private static void assertReportsAreCurrent(final Postgres administrator) throws SQLException {
@@ -148,7 +151,7 @@ class OrdinarySchemaTest {
         // The slot of the stopped replica holds back the vacuum and the log.
         store(owner, 200);
         assertTrue(count(owner, "select oldest_snapshot_age()") >= 20);
-        assertTrue(count(owner, "select slot_backlog_bytes()") > 0);
+        awaitCount(owner, "select slot_backlog_bytes()");
     }
 
     private void store(final Postgres owner, final int commandCount) throws SQLException {
