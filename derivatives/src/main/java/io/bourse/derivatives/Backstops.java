@@ -27,7 +27,7 @@ final class Backstops {
         this.watch = watch;
     }
 
-    /** In a full market, an offer displaces the least funded one, so accounts without money cannot occupy the places. */
+    /** In a full market, an offer displaces the least funded one if that is a token, so empty accounts cannot occupy places. */
     RejectReason offer(final Account account, final Market market, final long notionalMax) {
         if (!market.isGuarded()) {
             return RejectReason.MALFORMED;
@@ -49,7 +49,9 @@ final class Backstops {
         if (present.backstopMax == 0 && market.backstops.size() == PER_MARKET_MAX) {
             final Position weakest = Collections.min(market.backstops,
                 Comparator.comparingLong(it -> funded(it, it.backstopMax)));
-            if (funded(present, notionalMax) <= funded(weakest, weakest.backstopMax)) {
+            final long weakestAmount = funded(weakest, weakest.backstopMax);
+            final boolean keepsPlace = market.isRevised() && weakestAmount >= market.terms.get(Term.IMPACT_AMOUNT);
+            if (keepsPlace || funded(present, notionalMax) <= weakestAmount) {
                 return RejectReason.LIMIT_REACHED;
             }
             set(weakest, 0);

@@ -22,9 +22,13 @@ final class Deficits {
         return markets(assetId).anyMatch(market -> market.isInDeficit() && !market.sharesDeficit);
     }
 
-    /** Whether negative equity waits for its liquidation, as at dYdX, or due work has yet to find out. */
+    /** Whether negative equity that no fund covers waits for its liquidation, or due work has yet to find out. */
     boolean awaitsLiquidation(final int assetId) {
-        return watch.hasBankrupt(assetId) || markets(assetId).anyMatch(market -> market.isGuarded() && isUnderReview(market));
+        return markets(assetId).anyMatch(market -> isUncovered(market) || market.isGuarded() && isUnderReview(market));
+    }
+
+    private boolean isUncovered(final Market market) {
+        return market.isRevised() ? market.isUncovered() : watch.hasBankrupt(market.assetId());
     }
 
     /** The markets of an asset whose deficits are shared. */

@@ -39,16 +39,32 @@ final class Deleveraging {
         } while (ranking.unvisitedCount > 0 && forced.cost < budget);
     }
 
-    private void closeAgainstFirst(final Ranking ranking, final Position position, final long wantedLots, final long priceTicks) {
+    private void closeAgainstFirst(
+        final Ranking ranking, final Position position, final long wantedLots, final long wantedTicks) {
         final Position holder = ranking.candidates.first();
+        final long priceTicks = position.market.isRevised() ? withinGain(holder, position, wantedTicks) : wantedTicks;
         final long lots = Math.min(wantedLots, Math.abs(holder.lots));
         if (Math.min(holder.margin.equity(), holder.equityAfter(Long.signum(position.lots) * lots, priceTicks)) < 0) {
             ranking.candidates.remove(holder.rankEntry);
             return;
         }
+        if (priceTicks != wantedTicks && Liquidations.meetsOrder(position, priceTicks)) {
+            forced.offer(position, priceTicks, lots);
+            return;
+        }
         ranking.builtFor = 0;
         forced.cancelOrders(holder);
         forced.hand(position, holder, lots, priceTicks);
+    }
+
+    /**
+     * A holder pays at most its unrealised profit, or the gap if it has held its lots since the debtor was safe. A newcomer
+     * therefore keeps its principal, and the fund bears the rest.
+     */
+    private static long withinGain(final Position holder, final Position debtor, final long wantedTicks) {
+        final long gapTicks = holder.filledNs <= debtor.safeNs ? debtor.recentLossTicks() : 0;
+        final long gainTicks = Math.max(gapTicks, holder.profit() / (Math.abs(holder.lots) * holder.market.unit));
+        return holder.better(wantedTicks, holder.worseBy(holder.market.markTicks(), gainTicks));
     }
 
     private void leaveToFund(final Position position, final long lots, final long priceTicks) {

@@ -84,17 +84,20 @@ final class FillTrials {
         Fills.apply(position, lots, priceTicks, fee, false);
         final long maintenance = margin.maintenance();
         final long firmEquity = margin.firmEquity();
-        if (firmEquity >= maintenance) {
+        final long unleveraged = margin.unleveraged();
+        if (firmEquity - unleveraged >= maintenance) {
             return null;
         }
         final long equity = margin.equity();
         final long lossTicks = Long.signum(lots) * (priceTicks - position.market.markTicks());
-        final boolean spendsDoubtfulProfit = firmEquity < equity && lossTicks > position.market.slippageTicks();
+        final boolean isFarFromMark = lossTicks > position.market.slippageTicks();
+        final boolean spendsDoubtfulProfit = isFarFromMark && firmEquity < Math.min(equity, maintenance);
         if (spendsDoubtfulProfit) {
             return CloseReason.INSUFFICIENT_MARGIN;
         }
         final boolean isNoLessSafe = equity >= 0 && !Wide.isLess(equity, maintenanceBefore, equityBefore, maintenance);
-        return equity >= maintenance || isNoLessSafe ? null : CloseReason.INSUFFICIENT_MARGIN;
+        final boolean drainsStaleMargin = isFarFromMark && unleveraged > 0;
+        return equity >= maintenance && !drainsStaleMargin || isNoLessSafe ? null : CloseReason.INSUFFICIENT_MARGIN;
     }
 
     private CloseReason enlarge(final Position position, final long lots, final long priceTicks, final long fee) {
@@ -106,6 +109,11 @@ final class FillTrials {
         final boolean lacksOwnMargin = position.isIsolated() && (carriesLoss || position.wallet.spare() < 0);
         if (lacksOwnMargin) {
             return CloseReason.INSUFFICIENT_MARGIN;
+        }
+        final boolean drainsStaleWallet = position.market.isRevised() && position.isIsolated() &&
+            position.wallet.hasStalePrices() && position.wallet.surplus() < 0;
+        if (drainsStaleWallet) {
+            return CloseReason.STALE_INDEX;
         }
         return position.market.isGuarded() ? checkEnlarged(position) : null;
     }
@@ -127,10 +135,10 @@ final class FillTrials {
             return CloseReason.POSITION_LIMIT;
         }
         final long ownMargin = position.positionMargin();
-        final long surplus = position.margin.firmEquity() - position.margin.positionMargin();
-        if (market.prices.isStale) {
+        final long surplus = position.margin.surplus();
+        if (market.prices.isUnknown()) {
             // Nobody knows the price, so the position gets no leverage.
-            return surplus + ownMargin < notional ? CloseReason.STALE_INDEX : null;
+            return surplus + position.unleveraged() + ownMargin < notional ? CloseReason.STALE_INDEX : null;
         }
         // An isolated position has just received the initial margin of its new lots.
         final boolean isCovered = position.isIsolated() || surplus + market.usualFee(notional) +

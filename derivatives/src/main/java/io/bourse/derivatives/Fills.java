@@ -142,6 +142,7 @@ final class Fills {
     private void onSideChanged(final Position position, final int formerSign) {
         final Market market = position.market;
         if (formerSign != 0) {
+            position.owe(0);
             market.removeHolder(position);
             market.unwatch(position.lossEntry);
             market.unwatch(position.gainEntry);

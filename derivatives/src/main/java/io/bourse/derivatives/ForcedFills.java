@@ -60,6 +60,9 @@ final class ForcedFills {
         final long signedLots = Long.signum(position.lots) * lots;
         final long closingId = report(PositionChange.Cause.TAKEOVER, position, -signedLots, priceTicks);
         close(PositionChange.Cause.TAKEOVER, position, closingId, lots, priceTicks);
+        if (receiver.isFund()) {
+            InsuranceFund.onTakeover(position.market, signedLots);
+        }
         final long receivingId = report(cause, receiver, signedLots, priceTicks);
         fills.execute(cause, receiver, receivingId, signedLots, priceTicks, 0);
     }

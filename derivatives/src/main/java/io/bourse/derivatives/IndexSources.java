@@ -9,13 +9,17 @@ final class IndexSources {
     static final long TOO_FEW = 0;
     static final long DISPUTED = -1;
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(10);
+    /** Venues part in a crash. Beyond this distance between the two in the middle, nobody can tell which is right. */
+    private static final long SPLIT_MAX_BASIS_POINTS = 500;
+    /** Several sources can move the index at once by this many times as much as a lone one. */
+    private static final int CONFIRMED_JUMP_FACTOR = 3;
 
     final long[] ticks = new long[Terms.SOURCES_MAX];
     final long[] timesNs = new long[Terms.SOURCES_MAX];
 
     private final long[] sorted = new long[Terms.SOURCES_MAX];
 
-    /** Like BitMEX, it gives no index if two sources disagree or a lone one jumps. */
+    /** A dispute gives no index. One that lasts makes the market stale, and a move of any size can then begin to last. */
     long index(final Market market, final long nowNs) {
         final Terms terms = market.terms;
         final int count = sortFresh(terms, nowNs);
@@ -37,8 +41,26 @@ final class IndexSources {
             }
         }
         final long index = count - nearCount > 1 ? Wide.nearest(doubledMedian, 1, 2) : Wide.nearest(sum, 1, weight);
-        final boolean isConfirmed = nearCount > 1 || nearCount == 1 && !isJump(market, index);
-        return isConfirmed || !market.isGuarded() ? index : DISPUTED;
+        if (!market.isRevised()) {
+            return isConfirmedAsRelease011(market, index, nearCount) ? index : DISPUTED;
+        }
+        if (count == 1) {
+            return isJump(market, market.prices.indexTicks, index, 1) ? DISPUTED : index;
+        }
+        final long confirmed = nearCount > 1 ? index : confirmedMove(market, sorted[(count - 1) / 2], sorted[count / 2]);
+        return isJump(market, market.prices.agreedTicks, confirmed, CONFIRMED_JUMP_FACTOR) ? DISPUTED : confirmed;
+    }
+
+    /** The last index moves as far as a majority of the sources confirms. For an odd number of them, that is their median. */
+    private static long confirmedMove(final Market market, final long lowMiddle, final long highMiddle) {
+        final long last = market.prices.indexTicks;
+        final long index = Math.clamp(last, lowMiddle, highMiddle);
+        final boolean isSplit = highMiddle - lowMiddle > Math.max(1, lowMiddle * SPLIT_MAX_BASIS_POINTS / Wide.BASIS_POINTS);
+        return isSplit && (index == last || last == 0) ? DISPUTED : index;
+    }
+
+    private static boolean isConfirmedAsRelease011(final Market market, final long index, final int nearCount) {
+        return !market.isGuarded() || nearCount > 1 || nearCount == 1 && !isJump(market, market.prices.indexTicks, index, 1);
     }
 
     boolean isFresh(final Terms terms, final int source, final long nowNs) {
@@ -57,10 +79,9 @@ final class IndexSources {
         return count;
     }
 
-    private static boolean isJump(final Market market, final long index) {
-        final long last = market.prices.indexTicks;
+    private static boolean isJump(final Market market, final long last, final long index, final int factor) {
         final boolean isLimited = last != 0 && market.safeguards.get(Safeguard.INDEX_JUMP_BASIS_POINTS) != 0;
-        return isLimited && Math.abs(index - last) > Math.max(1,
+        return isLimited && Math.abs(index - last) > factor * Math.max(1,
             market.safeguards.distanceTicks(Safeguard.INDEX_JUMP_BASIS_POINTS, last));
     }
 }

@@ -17,15 +17,55 @@ final class InsuranceFund {
         return !position.isFund() && position.market.fund.equityAfter(Long.signum(position.lots) * lots, priceTicks) >= 0;
     }
 
+    /** Notes the index at which it is about to take over signed lots. */
+    static void onTakeover(final Market market, final long signedLots) {
+        final long heldLots = Long.signum(signedLots) * market.fund.lots;
+        final long totalLots = heldLots + Math.abs(signedLots);
+        if (!market.isRevised() || totalLots <= 0) {
+            return;
+        }
+        final long indexTicks = market.prices.indexTicks;
+        final long distance = heldLots <= 0 || market.fundIndexTicks == 0 ? 0 : market.fundIndexTicks - indexTicks;
+        market.fundIndexTicks = indexTicks + Long.signum(distance) * Wide.floor(Math.abs(distance), Math.max(0, heldLots),
+            totalLots);
+    }
+
+    /** The worst price in the book down to which the fund pays for a liquidation that it cannot take over. */
+    static long insuredSaleTicks(final Position position, final long takeoverTicks) {
+        final Market market = position.market;
+        final long distanceTicks = Math.abs(market.markTicks() - takeoverTicks);
+        if (!market.isRevised()) {
+            return worstTicksAsRelease011(position, distanceTicks);
+        }
+        return worstTicks(position, Math.max(market.discountTicks(), position.recentLossTicks()));
+    }
+
     /**
-     * The worst price at which the fund sells lots that it has got at a price. It gives away its discount, and beyond that only
-     * as much as the index has moved against them. Traders cannot move the index, so they cannot make the fund sell at a loss.
+     * The fund gives away what is left of its discount, and beyond that only as much as the index has moved against its lots
+     * since it got them. Traders cannot move the index, so they cannot make the fund sell at a loss.
      */
-    static long worstTicks(final Position position, final long entryDistanceTicks) {
+    private static long ownSaleTicks(final Market market) {
+        final Position fund = market.fund;
+        final long profitTicks = fund.profit() / (Math.abs(fund.lots) * market.unit);
+        if (!market.isRevised()) {
+            return worstTicksAsRelease011(fund, Math.abs(profitTicks));
+        }
+        if (market.fundIndexTicks == 0) {
+            market.fundIndexTicks = market.prices.indexTicks;
+        }
+        final long movedTicks = Long.signum(fund.lots) * (market.fundIndexTicks - market.prices.indexTicks);
+        return worstTicks(fund, Math.max(Math.min(profitTicks, market.discountTicks()), movedTicks));
+    }
+
+    private static long worstTicksAsRelease011(final Position position, final long entryDistanceTicks) {
+        final MarkPrice prices = position.market.prices;
+        return worstTicks(position, Math.max(entryDistanceTicks, prices.recent.adverseTicks(position.lots, prices.indexTicks)));
+    }
+
+    private static long worstTicks(final Position position, final long movedTicks) {
         final Market market = position.market;
         final long usualTicks = market.markTicks() * market.terms.get(Term.FUND_SALE_BASIS_POINTS) / Wide.BASIS_POINTS;
-        final long movedTicks = Math.max(entryDistanceTicks,
-            market.prices.recent.adverseTicks(position.lots, market.prices.indexTicks));
+
         final long rangeTicks = market.isGuarded() ?
             market.safeguards.distanceTicks(Safeguard.FUND_RANGE_BASIS_POINTS, market.markTicks()) : 0;
         return position.worseBy(market.markTicks(), Math.max(usualTicks, Math.min(movedTicks, rangeTicks)));
@@ -41,7 +81,7 @@ final class InsuranceFund {
         final long held = Math.abs(fund.lots);
         final long part = held <= terms.get(Term.FUND_SALE_ALL_LOTS) ? held :
             Wide.ceil(held, terms.get(Term.FUND_SALE_PPM), Wide.PPM);
-        final long worstTicks = worstTicks(fund, Math.abs(fund.profit()) / (held * market.unit));
+        final long worstTicks = ownSaleTicks(market);
         forced.offer(fund, fund.better(worstTicks, fund.bankruptcyTicks()), Math.min(part, terms.get(Term.FUND_SALE_MAX_LOTS)));
     }
 }

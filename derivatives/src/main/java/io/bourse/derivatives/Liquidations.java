@@ -28,7 +28,7 @@ final class Liquidations {
         Position largest = null;
         for (Position it = margin.first(); it != null; it = margin.after(it)) {
             final boolean mustWait = it.market.isGuarded() ? it.market.awaitsFirstIndex() : margin.hasStalePrices();
-            if (it.market.isLive() && !mustWait && (largest == null || it.maintenance() > largest.maintenance())) {
+            if (it.market.liquidates(margin) && !mustWait && (largest == null || it.maintenance() > largest.maintenance())) {
                 largest = it;
             }
         }
@@ -85,20 +85,22 @@ final class Liquidations {
         // The fund can pay the difference between the guaranteed price and this one.
         final long insuredTicks = position.worseBy(guaranteedTicks,
             Math.max(0, market.fund.margin.equity()) / (lots * market.unit));
-        final long saleTicks = position.better(insuredTicks,
-            InsuranceFund.worstTicks(position, Math.abs(markTicks - takeoverTicks)));
+        final long saleTicks = position.better(insuredTicks, InsuranceFund.insuredSaleTicks(position, takeoverTicks));
         final boolean isSolvent = position.margin.equity() >= 0;
         final boolean isAffordable = InsuranceFund.affords(position, lots, takeoverTicks);
         final long roomLots = InsuranceFund.roomLots(position);
         forced.prepare(bankruptcyTicks, guaranteedTicks);
-        if (meetsOrder(position, guaranteedTicks)) {
-            forced.offer(position, guaranteedTicks, lots);
-        } else if (isSolvent && mayWait) {
+        // An order with a worse price than a takeover comes after the fund and the backstop makers, but it ends the waiting.
+        final long firstTicks = market.isRevised() ? takeoverTicks : guaranteedTicks;
+        if (meetsOrder(position, firstTicks)) {
+            forced.offer(position, firstTicks, lots);
+        } else if (isSolvent && mayWait && !meetsOrder(position, guaranteedTicks)) {
             position.margin.distress.isWaiting = true;
         } else if (isAffordable && roomLots > 0) {
             forced.hand(position, market.fund, Math.min(lots, roomLots), takeoverTicks);
         } else {
-            closeBeyondFund(position, lots, saleTicks, isSolvent ? takeoverTicks : position.better(markTicks, insuredTicks),
+            final long lastTicks = market.isRevised() ? position.worse(saleTicks, guaranteedTicks) : saleTicks;
+            closeBeyondFund(position, lots, lastTicks, isSolvent ? takeoverTicks : position.better(markTicks, insuredTicks),
                 isAffordable && mayWait, budget);
         }
     }
@@ -121,7 +123,7 @@ final class Liquidations {
         }
     }
 
-    private static boolean meetsOrder(final Position position, final long limitTicks) {
+    static boolean meetsOrder(final Position position, final long limitTicks) {
         return position.market.book().firstWithin(position.closingSide().opposite(), limitTicks) != OrderBook.NONE;
     }
 

@@ -81,6 +81,7 @@ final class Margin {
         distress.begin();
         for (Position it = first(); it != null; it = after(it)) {
             it.safeTicks = it.market.prices.formerMarkTicks;
+            it.safeNs = it.market.prices.formerIndexNs;
         }
     }
 
@@ -118,6 +119,20 @@ final class Margin {
         return equity;
     }
 
+    /** What its positions with unknown prices need beyond their initial margin. */
+    long unleveraged() {
+        long sum = 0;
+        for (Position it = first(); it != null; it = after(it)) {
+            sum += it.unleveraged();
+        }
+        return sum;
+    }
+
+    /** What its firm equity has beyond the needs of its positions. */
+    long surplus() {
+        return firmEquity() - positionMargin() - unleveraged();
+    }
+
     /** The initial margin of its positions, without their orders. */
     long positionMargin() {
         long sum = 0;
@@ -129,7 +144,7 @@ final class Margin {
 
     boolean hasStalePrices() {
         for (Position it = first(); it != null; it = after(it)) {
-            if (it.market.prices.isStale) {
+            if (it.market.prices.isUnknown()) {
                 return true;
             }
         }
@@ -138,7 +153,7 @@ final class Margin {
 
     /** What new orders can use of a futures wallet. */
     long available() {
-        long available = firmEquity();
+        long available = firmEquity() - unleveraged();
         for (Position it = trader.firstPosition; it != null; it = it.next) {
             available -= it.wallet == this ? it.required(it.exposure(), it.leverage) : 0;
         }

@@ -82,10 +82,7 @@ final class MarginCommands {
         }
         final RejectReason reason = amount > 0 ? checkAddition(position, amount) : checkRemoval(position.margin, -amount);
         if (reason == null) {
-            Fills.moveToIsolated(position, amount);
-            journal.onChange(PositionChange.Cause.ISOLATED_MARGIN, position, 0);
-            watch.onChanged(position.wallet);
-            watch.onChanged(position.margin);
+            moveToIsolated(position, amount);
         }
         return reason;
     }
@@ -103,7 +100,16 @@ final class MarginCommands {
         if (rise > Math.max(0, position.wallet.available())) {
             return RejectReason.INSUFFICIENT_MARGIN;
         }
-        return configure(account, position, leverage, position.isIsolated());
+        final long addition = market.isRevised() && leverage < position.leverage ? shortfall(position, leverage) : 0;
+        final RejectReason unpaid = addition == 0 ? null : checkRemoval(position.wallet, addition + Math.max(0, rise));
+        if (unpaid != null) {
+            return unpaid;
+        }
+        final RejectReason reason = configure(account, position, leverage, position.isIsolated());
+        if (reason == null && addition != 0) {
+            moveToIsolated(position, addition);
+        }
+        return reason;
     }
 
     RejectReason setMode(final Account account, final Market market, final boolean isIsolated) {
@@ -136,6 +142,18 @@ final class MarginCommands {
             watch.touch(position.wallet.trader);
         }
         return full;
+    }
+
+    private void moveToIsolated(final Position position, final long amount) {
+        Fills.moveToIsolated(position, amount);
+        journal.onChange(PositionChange.Cause.ISOLATED_MARGIN, position, 0);
+        watch.onChanged(position.wallet);
+        watch.onChanged(position.margin);
+    }
+
+    /** What an isolated position lacks of its initial margin at a leverage. */
+    private static long shortfall(final Position position, final int leverage) {
+        return position.isIsolated() ? Math.max(0, Math.ceilDiv(position.notional(), leverage) - position.margin.equity()) : 0;
     }
 
     private void levy(final Margin wallet, final Market market, final long amount) {
@@ -194,14 +212,18 @@ final class MarginCommands {
     }
 
     private RejectReason checkPayout(final Market market, final long amount) {
-        return deficits.awaitsLiquidation(market.assetId()) ? RejectReason.FUND_IN_DEFICIT :
-            checkRemoval(market.fund.margin, amount);
+        final boolean isNeeded = market.owedAmount > 0 || deficits.awaitsLiquidation(market.assetId());
+        return isNeeded ? RejectReason.FUND_IN_DEFICIT : checkRemoval(market.fund.margin, amount);
     }
 
-    /** The money stays in the futures account, so stale prices of its other positions are no obstacle. */
+    /** A stale position of the wallet may need the money, so an isolated position then gets only what it needs itself. */
     private static RejectReason checkAddition(final Position position, final long amount) {
         if (!position.market.isGuarded()) {
             return checkRemoval(position.wallet, amount);
+        }
+        final long freeAmount = Math.max(position.wallet.available(), shortfall(position, position.leverage));
+        if (position.market.isRevised() && position.wallet.hasStalePrices() && amount > freeAmount) {
+            return RejectReason.STALE_INDEX;
         }
         return amount > position.wallet.withdrawable() ? RejectReason.INSUFFICIENT_MARGIN : null;
     }

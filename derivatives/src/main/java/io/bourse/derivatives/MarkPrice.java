@@ -22,14 +22,20 @@ final class MarkPrice {
     final long[] minuteSums = new long[SETTLEMENT_MINUTES];
     final long[] minuteCounts = new long[SETTLEMENT_MINUTES];
     long basisCount;
+    /** The price on which the sources have last agreed, even if it is not the index yet; 0 after they have failed. */
+    long agreedTicks;
     long indexTicks;
     long markTicks;
     /** Since when enough sources have been fresh; 0 while they are not. */
     long freshSinceNs;
     boolean isStale = true;
+    /** Whether the last index only stands because its sources are in dispute. */
+    boolean isDisputed;
     /** When the index was last calculated, and the mark price before the present second. Both are 0 under the rules of 0.10. */
     long indexNs;
     long formerMarkTicks;
+    /** When the index of that former mark price was calculated. */
+    long formerIndexNs;
 
     /** Calculates the prices of a new second, unless they are stale. */
     void update(final Market market, final OrderBook book, final long nowNs) {
@@ -37,16 +43,26 @@ final class MarkPrice {
         if (market.isGuarded()) {
             formerMarkTicks = markTicks;
         }
+        if (market.isRevised()) {
+            formerIndexNs = indexNs;
+            isDisputed = index == IndexSources.DISPUTED;
+        }
         if (index == IndexSources.DISPUTED && nowNs - indexNs <= DISPUTE_NS) {
             return;
         }
         if (index == IndexSources.DISPUTED || index == IndexSources.TOO_FEW) {
+            if (isDisputed && !isStale) {
+                // Reports count for 10 seconds, which must not make a moment of nonsense last.
+                Arrays.fill(sources.ticks, 0);
+            }
+            agreedTicks = 0;
             isStale = true;
             freshSinceNs = 0;
             basisCount = 0;
             Arrays.fill(doubledBases, 0);
             return;
         }
+        agreedTicks = market.isRevised() ? index : 0;
         if (freshSinceNs == 0) {
             freshSinceNs = nowNs;
         }
@@ -59,10 +75,16 @@ final class MarkPrice {
         }
     }
 
+    /** Whether the true price may be far from the mark price. */
+    boolean isUnknown() {
+        return isStale || isDisputed;
+    }
+
     /** Fixes the mark for ever. The former mark stays, because a move of this second may not have been reviewed yet. */
     void settle(final Market market, final long nowNs) {
         markTicks = settlementTicks(market, nowNs);
         isStale = false;
+        isDisputed = false;
     }
 
     /**

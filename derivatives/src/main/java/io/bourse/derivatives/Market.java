@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A perpetual: its instrument, prices, funding, insurance fund and holders. */
 final class Market {
+    /** Halting a market again and again, or a feed that comes and goes, must not switch off its liquidations. */
+    private static final long REOPENING_GAP_NS = TimeUnit.MINUTES.toNanos(1);
+
     final Instrument instrument;
     final int instrumentId;
     /** The money of one tick times one lot. */
@@ -49,6 +52,14 @@ final class Market {
     boolean sharesDeficit;
     /** When its reopening ends and liquidations begin; 0 if it is not reopening. */
     long reopenedNs;
+    /** When its last reopening has begun. */
+    long reopeningNs;
+    /** The time of the last trade. */
+    long tradedNs;
+    /** The parts of negative equity that its positions bear, as of their last review. */
+    long owedAmount;
+    /** The mean index at which the fund has got its lots; 0 if that is not known. */
+    long fundIndexTicks;
     /** Whether no position may grow, and whether the operator has ordered that apart from a delisting. */
     boolean isReduceOnly;
     boolean isRestricted;
@@ -73,6 +84,11 @@ final class Market {
         return engine.since(RuleLevel.V0_11);
     }
 
+    /** The same for the rules of 0.12. */
+    boolean isRevised() {
+        return engine.since(RuleLevel.V0_12);
+    }
+
     void configure(final Terms newTerms, final Safeguards newSafeguards) {
         terms = newTerms;
         safeguards = isGuarded() ? newSafeguards : Safeguards.inherited(newTerms);
@@ -87,6 +103,16 @@ final class Market {
         return isTrading() && !prices.isStale && reopenedNs == 0;
     }
 
+    /** Whether its bankrupt positions owe more than its fund has. */
+    boolean isUncovered() {
+        return owedAmount > Math.max(0, fund.margin.equity());
+    }
+
+    /** A deficit that others must pay does not wait for a reopening, in which the winners could pass their lots to newcomers. */
+    boolean liquidates(final Margin margin) {
+        return isLive() || isTrading() && !prices.isStale && isUncovered() && margin.equity() < 0;
+    }
+
     /** Whether it has not had an index under the rules of 0.11 yet. */
     boolean awaitsFirstIndex() {
         return prices.indexNs == 0;
@@ -95,7 +121,12 @@ final class Market {
     /** Gives makers time to quote, and holders time to act, before anybody is liquidated. */
     void reopen(final long nowNs) {
         final long durationNs = safeguards.durationNs(Safeguard.REOPEN_MS);
+        final boolean isDue = isTrading() && !prices.isStale && nowNs >= reopeningNs + durationNs + REOPENING_GAP_NS;
+        if (isRevised() && !isDue) {
+            return;
+        }
         reopenedNs = isGuarded() && openInterestLots > 0 && durationNs > 0 ? nowNs + durationNs : 0;
+        reopeningNs = isRevised() && reopenedNs != 0 ? nowNs : 0;
     }
 
     /** Stops on the mark price wait for the first half of a reopening, so they come after quotes and before liquidations. */

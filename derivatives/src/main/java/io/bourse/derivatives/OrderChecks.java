@@ -1,5 +1,7 @@
 package io.bourse.derivatives;
 
+import io.bourse.engine.Account;
+import io.bourse.engine.Instrument;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderIntent;
@@ -45,7 +47,7 @@ final class OrderChecks {
         if (onlyCloses && isTriggered) {
             return null;
         }
-        if (market.prices.isStale) {
+        if (market.prices.isUnknown()) {
             return RejectReason.STALE_INDEX;
         }
         if (market.isReduceOnly && !onlyCloses) {
@@ -55,6 +57,11 @@ final class OrderChecks {
             return RejectReason.NO_ISOLATED_POSITION;
         }
         return it.isWaiting ? null : checkExposure(position, it);
+    }
+
+    RejectReason checkExits(final Account account, final Instrument instrument, final int count) {
+        final Position position = positions.peek(account.accountId(), positions.market(instrument.instrumentId()));
+        return ReducingOrders.hasRoomForExits(position, count) ? null : RejectReason.REDUCE_ONLY_REJECTED;
     }
 
     /** The owner of an unsafe margin may still close lots, as long as there is equity to save. */

@@ -9,16 +9,22 @@ import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderIntent;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.Trade;
 import io.bourse.engine.book.Side;
 
+import java.util.concurrent.TimeUnit;
+
 /** Connects matching to positions. The reservation of an order is its open value, for which no money is locked. */
 final class PerpetualClearing implements Margining {
+    private static final long RECENT_TRADE_NS = TimeUnit.SECONDS.toNanos(3);
+
     /** The terms of the market that is being listed. */
     Terms listedTerms;
     /** Why the last trial was refused. */
     private CloseReason refusal;
     private final FillTrials trials;
+    private final ReducingOrders reducing;
     private final Engine engine;
     private final Positions positions;
     private final OrderChecks checks;
@@ -29,7 +35,7 @@ final class PerpetualClearing implements Margining {
 
     PerpetualClearing(
         final Engine engine, final Positions positions, final OrderChecks checks, final Fills fills, final Watch watch,
-        final FillTrials trials, final ForcedFills forced, final PerpetualWork work) {
+        final FillTrials trials, final ForcedFills forced, final PerpetualWork work, final ReducingOrders reducing) {
         this.engine = engine;
         this.positions = positions;
         this.checks = checks;
@@ -38,6 +44,7 @@ final class PerpetualClearing implements Margining {
         this.trials = trials;
         this.forced = forced;
         this.work = work;
+        this.reducing = reducing;
     }
 
     @Override
@@ -78,6 +85,9 @@ final class PerpetualClearing implements Margining {
         final Position taker = position(trade.taker);
         final Market market = taker.market;
         book(trade, position(trade.maker), taker);
+        if (market.isRevised() && trade.priceTicks == market.instrument.lastTradePriceTicks()) {
+            market.tradedNs = engine.timestampNs();
+        }
         // The clearing account can lack the fees only while there is a deficit, which they then help to cover.
         final long fees = trade.makerFee + trade.takerFee;
         final long collected = Math.min(fees, engine.available(positions.clearingAccount.accountId(), market.assetId()));
@@ -88,6 +98,27 @@ final class PerpetualClearing implements Margining {
     @Override
     public RejectReason check(final OrderIntent intent) {
         return checks.check(intent);
+    }
+
+    @Override
+    public RejectReason checkList() {
+        return engine.extensions().margins().since(RuleLevel.V0_12) ? null : RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+    }
+
+    @Override
+    public RejectReason checkExits(final Account account, final Instrument instrument, final int count) {
+        return checks.checkExits(account, instrument, count);
+    }
+
+    @Override
+    public boolean awaitsEntry(final Order exit) {
+        return reducing.awaitsEntry(position(exit), exit);
+    }
+
+    @Override
+    public boolean hasRecentTrade(final Instrument instrument) {
+        final Market market = positions.market(instrument.instrumentId());
+        return !market.isRevised() || engine.timestampNs() - market.tradedNs < RECENT_TRADE_NS;
     }
 
     @Override
@@ -134,7 +165,7 @@ final class PerpetualClearing implements Margining {
         if (OrderFlags.onlyReduces(order.flags()) && !ReducingOrders.isListed(order)) {
             position(order).addReducingOrder(order.orderId());
         }
-        work.stops.add(order.orderId(), order.priceTicks(), PerpetualWork.tickAfter(engine.timestampNs()));
+        work.stops.onRests(order, engine.timestampNs());
     }
 
     @Override
@@ -158,7 +189,7 @@ final class PerpetualClearing implements Margining {
         if (OrderFlags.onlyReduces(order.flags()) && position.reducingOrderCount() > 0) {
             position.reducingOrderIds.removeLong(order.orderId());
         }
-        final boolean hasExitsOfEntry = position.lots == 0 && position.reducingOrderCount() > 0;
+        final boolean hasExitsOfEntry = (position.lots == 0 || order.listId() != 0) && position.reducingOrderCount() > 0;
         if (!position.isActive() || hasExitsOfEntry) {
             watch.touch(position.wallet.trader);
         }

@@ -63,6 +63,9 @@ final class PerpetualRecords implements StatePart {
             begin(Type.STOP, "orderId", stop.orderId);
             out.field("priceTicks", stop.priceTicks);
             out.field("dueNs", stop.entry.key());
+            if (isRevised()) {
+                out.field("step", stop.step);
+            }
         }
         out = null;
     }
@@ -106,7 +109,7 @@ final class PerpetualRecords implements StatePart {
                 work();
             }
             case TERMS -> readMarket();
-            case STOP -> work.stops.add(in.next(), in.next(), in.next());
+            case STOP -> work.stops.add(in.next(), in.next(), in.next(), isRevised() ? in.nextInt() : RestingStops.STEPS);
             case MARKET -> market(nextMarket());
             case WALLET -> margin(positions.openWallet(in.nextAccount(), in.nextInt()));
             default -> position(positions.open(in.nextAccount(), nextMarket()));
@@ -229,6 +232,14 @@ final class PerpetualRecords implements StatePart {
             controls(it);
             recent(it.prices.recent);
         }
+        if (isRevised()) {
+            it.reopeningNs = field("reopeningNs", it.reopeningNs);
+            it.tradedNs = field("tradedNs", it.tradedNs);
+            it.fundIndexTicks = field("fundIndexTicks", it.fundIndexTicks);
+            it.prices.formerIndexNs = field("formerIndexNs", it.prices.formerIndexNs);
+            it.prices.agreedTicks = field("agreedTicks", it.prices.agreedTicks);
+            it.prices.isDisputed = flag("isDisputed", it.prices.isDisputed);
+        }
     }
 
     private void controls(final Market it) {
@@ -343,6 +354,10 @@ final class PerpetualRecords implements StatePart {
                 work.countdowns.set(it, countdownNs);
             }
         }
+        if (isRevised()) {
+            it.safeNs = field("safeNs", it.safeNs);
+            it.owe(field("owedAmount", it.owedAmount));
+        }
         if (it.lots != 0 && !it.isFund()) {
             holder(it);
         }
@@ -408,7 +423,15 @@ final class PerpetualRecords implements StatePart {
     }
 
     private boolean isGuarded() {
-        return in == null ? engine.extensions().margins().since(RuleLevel.V0_11) : in.since(RuleLevel.V0_11);
+        return since(RuleLevel.V0_11);
+    }
+
+    private boolean isRevised() {
+        return since(RuleLevel.V0_12);
+    }
+
+    private boolean since(final RuleLevel first) {
+        return in == null ? engine.extensions().margins().since(first) : in.since(first);
     }
 
     private Market nextMarket() {

@@ -175,7 +175,8 @@ final class PerpetualWork implements DueTask {
         }
         if (wasInterrupted) {
             market.reopen(nowNs);
-        } else if (nowNs >= market.reopenedNs) {
+        }
+        if (nowNs >= market.reopenedNs) {
             market.reopenedNs = 0;
         }
         if (market.triggersStops(nowNs)) {

@@ -45,7 +45,8 @@ public final class Perpetuals {
         final PerpetualWork work = new PerpetualWork(engine, positions, fills, watch, forced, trials, backstops, views, listener);
         countdowns = work.countdowns;
         final OrderChecks checks = new OrderChecks(positions, watch, reducing);
-        final PerpetualClearing clearing = new PerpetualClearing(engine, positions, checks, fills, watch, trials, forced, work);
+        final PerpetualClearing clearing =
+            new PerpetualClearing(engine, positions, checks, fills, watch, trials, forced, work, reducing);
         markets = new MarketCommands(engine, positions, clearing, work);
         margins = new MarginCommands(engine, positions, fills, watch, journal, deficits);
         extensions.addPart(PART_ID, new PerpetualRecords(engine, positions, markets, watch, work));

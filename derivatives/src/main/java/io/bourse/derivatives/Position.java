@@ -29,6 +29,10 @@ final class Position {
     int holderIndex;
     /** While its margin is unsafe, the mark price of the second before it became so. */
     long safeTicks;
+    /** When that mark price was calculated. */
+    long safeNs;
+    /** Its part of the negative equity of its margin, as counted in {@link Market#owedAmount}. */
+    long owedAmount;
     /** For a master account, the operator's cap on the notional of its family; 0 for none. */
     long notionalMax;
     /** The notional up to which its owner takes liquidated lots; 0 for none. */
@@ -120,9 +124,23 @@ final class Position {
         return Math.max(market.isLive() ? 0 : profit(), settlementLoss());
     }
 
+    /** While its price is unknown it gets no leverage, so the rest of its value backs nothing else. */
+    long unleveraged() {
+        return market.isRevised() && market.prices.isUnknown() ? notional() - positionMargin() : 0;
+    }
+
+    void owe(final long amount) {
+        market.owedAmount += amount - owedAmount;
+        owedAmount = amount;
+    }
+
     /** What it has lost since its unsafe margin was safe. */
     long recentLoss() {
         return safeTicks == 0 ? 0 : openLoss(lots, safeTicks);
+    }
+
+    long recentLossTicks() {
+        return recentLoss() / (Math.abs(lots) * market.unit);
     }
 
     long capped(final long cap) {
@@ -142,6 +160,10 @@ final class Position {
     /** The better of two prices for closing it. */
     long better(final long oneTicks, final long otherTicks) {
         return lots > 0 ? Math.max(oneTicks, otherTicks) : Math.min(oneTicks, otherTicks);
+    }
+
+    long worse(final long oneTicks, final long otherTicks) {
+        return oneTicks + otherTicks - better(oneTicks, otherTicks);
     }
 
     /** The equity behind it after it has taken signed lots at a price. */

@@ -227,6 +227,7 @@ final class Positions {
         position.leverage = market.terms.defaultLeverage();
         position.fundedRound = market.funding.round;
         position.safeTicks = 0;
+        position.safeNs = 0;
         position.filledNs = 0;
         position.spent = 0;
         position.notionalMax = 0;

@@ -2,7 +2,10 @@ package io.bourse.derivatives;
 
 import java.util.concurrent.TimeUnit;
 
-/** The highest and the lowest index of the present five minutes, and of the last such period before them that had an index. */
+/**
+ * The highest and the lowest index of the present five minutes, and of the last such period before them that had an index.
+ * Only the rules of 0.11 use them.
+ */
 final class RecentIndex {
     private static final long PERIOD_NS = TimeUnit.MINUTES.toNanos(5);
 

@@ -41,6 +41,16 @@ final class ReducingOrders {
         return (flags & (OrderFlags.REDUCE_ONLY | OrderFlags.ENDS_WITH_POSITION)) != 0;
     }
 
+    static boolean hasRoomForExits(final Position position, final int count) {
+        return position.reducingOrderCount() + count <= Position.REDUCING_ORDERS_MAX + Position.RESERVED_FOR_STOPS;
+    }
+
+    /** Whether an open order has nothing to close, but an entry that can still open its lots. */
+    boolean awaitsEntry(final Position position, final Order exit) {
+        return position.closableLots(exit.side()) == 0 &&
+            (engine.hasOpenEntry(exit) || awaitsEntry(position, exit.side(), exit.flags()));
+    }
+
     /** Whether this is the exit of a position that resting orders have yet to open. */
     private static boolean awaitsEntry(final Position position, final Side side, final int flags) {
         final boolean isUnopened = position.lots == 0 && !position.hasNewFill;
@@ -61,8 +71,13 @@ final class ReducingOrders {
     void fit(final Position position) {
         for (int i = position.reducingOrderCount() - 1; i >= 0; i--) {
             final Order order = engine.order(position.reducingOrderIds.getLong(i));
-            if (position.closableLots(order.side()) == 0 && !awaitsEntry(position, order.side(), order.flags())) {
+            if (awaitsEntry(position, order)) {
+                continue;
+            }
+            if (position.closableLots(order.side()) == 0) {
                 engine.cut(order, 0);
+            } else if (order.listId() == 0) {
+                engine.arm(order);
             }
         }
         position.hasNewFill = false;

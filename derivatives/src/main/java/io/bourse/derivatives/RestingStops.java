@@ -2,6 +2,7 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.MarginOperations;
 import io.bourse.engine.Order;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.collection.IndexedHeap;
 
 import java.util.ArrayList;
@@ -10,10 +11,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The market stops that could not close all their lots. Once a second, each moves to the present end of the price range. An entry
- * outlasts its order by one visit, so the limit of open orders bounds their number.
+ * The market stops that could not close all their lots. Each rests at the mark price, and gives way once a second, up to
+ * the end of the price range. An entry outlasts its order by one visit, so the limit of open orders bounds their number.
  */
 final class RestingStops {
+    /** The number of steps from the mark price to the end of the range. The rules of 0.11 begin with the last. */
+    static final int STEPS = 20;
+
     private final IndexedHeap<Stop> byTime = new IndexedHeap<>();
     private final List<Stop> free = new ArrayList<>();
     private final MarginOperations engine;
@@ -25,6 +29,7 @@ final class RestingStops {
         long orderId;
         /** The limit that the exchange has set. An order whose owner has chosen another one stays where it is. */
         long priceTicks;
+        int step;
     }
 
     RestingStops(final MarginOperations engine, final Positions positions) {
@@ -32,10 +37,15 @@ final class RestingStops {
         this.positions = positions;
     }
 
-    void add(final long orderId, final long priceTicks, final long dueNs) {
+    void onRests(final Order order, final long nowNs) {
+        add(order.orderId(), order.priceTicks(), PerpetualWork.tickAfter(nowNs), engine.since(RuleLevel.V0_12) ? 0 : STEPS);
+    }
+
+    void add(final long orderId, final long priceTicks, final long dueNs, final int step) {
         final Stop stop = free.isEmpty() ? new Stop() : free.removeLast();
         stop.orderId = orderId;
         stop.priceTicks = priceTicks;
+        stop.step = step;
         byTime.add(stop, stop.entry, dueNs, orderId);
     }
 
@@ -54,6 +64,7 @@ final class RestingStops {
     void visitFirst(final long nowNs) {
         final Stop stop = byTime.first();
         final long orderId = stop.orderId;
+        int step = stop.step;
         byTime.remove(stop.entry);
         free.add(stop);
         final Order order = engine.order(orderId);
@@ -64,10 +75,12 @@ final class RestingStops {
         if (positions.peek(order.accountId(), market).closableLots(order.side()) == 0) {
             engine.cut(order, 0);
         } else if (market.isTrading() && market.triggersStops(nowNs)) {
-            engine.follow(order);
+            step = Math.min(step + 1, STEPS);
+            final long centreTicks = market.markTicks();
+            engine.follow(order, centreTicks + (engine.rangeEnd(market.instrument, order.side()) - centreTicks) * step / STEPS);
         }
         if (engine.order(orderId) != null) {
-            add(orderId, order.priceTicks(), PerpetualWork.tickAfter(nowNs));
+            add(orderId, order.priceTicks(), PerpetualWork.tickAfter(nowNs), step);
         }
     }
 }

@@ -114,6 +114,7 @@ final class Watch implements Runnable {
         }
         if (margin.isDistressed() && !margin.isUnsafe()) {
             setBankrupt(margin, false);
+            countDeficit(margin);
             margin.distress.isActive = false;
         }
         if (margin.first() == null) {
@@ -145,6 +146,13 @@ final class Watch implements Runnable {
 
     static IndexedHeap<Position> heap(final Position position, final boolean isGain) {
         return position.lots > 0 == isGain ? position.market.rises : position.market.falls;
+    }
+
+    private static void countDeficit(final Margin margin) {
+        for (Position it = margin.first(); it != null; it = margin.after(it)) {
+            final boolean isCounted = it.market.isRevised() && margin.distress.isBankrupt && !it.isFund();
+            it.owe(isCounted ? Math.max(0, -it.equityShare()) : 0);
+        }
     }
 
     /** Only the rules of 0.10 pause a margin without noting its distress. */
@@ -190,6 +198,7 @@ final class Watch implements Runnable {
             margin.beginDistress();
             margin.reviewReprieve();
             setBankrupt(margin, margin.equity() < 0);
+            countDeficit(margin);
         }
         final boolean isWaiting = margin.isDistressed() && margin.distress.waitsAt(engine.timestampNs());
         if (isWaiting || margin.isReprieved() || Liquidations.candidate(margin) == null) {

@@ -75,6 +75,19 @@ class BackstopTest {
     }
 
     @Test
+    void shouldKeepAFundedMakerWhenRicherAccountsFillTheMarket() {
+        ok(desk.backstop(MAKER, 1, 5_000_00));
+        for (int i = 1; i <= Backstops.PER_MARKET_MAX; i++) {
+            final long account = Desk.HOUSE + i;
+            ok(desk.run(0, it -> desk.engine.accounts().createAccount(it, 1, it.inSequence, 0)));
+            ok(desk.run(account, it -> desk.engine.accounts().deposit(it, Desk.QUOTE, CAP, 1, 1)));
+            ok(desk.transfer(account, CAP));
+            assertEquals(i == Backstops.PER_MARKET_MAX ? RejectReason.LIMIT_REACHED : null, desk.backstop(account, 1, CAP));
+        }
+        assertEquals(MAKER, desk.perpetuals.views().backstops(1).getFirst().accountId());
+    }
+
+    @Test
     void shouldRejectBadOffersAndChangeNothing() {
         assertEquals(RejectReason.INVALID_AMOUNT, desk.backstop(MAKER, 1, -1));
         assertEquals(RejectReason.INVALID_AMOUNT, desk.backstop(MAKER, 1, 10 * CAP + 1));

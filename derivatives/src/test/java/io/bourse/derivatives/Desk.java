@@ -11,6 +11,8 @@ import io.bourse.engine.InstrumentDefinition;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
+import io.bourse.engine.OrderListRequest;
+import io.bourse.engine.OrderListType;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderType;
 import io.bourse.engine.RecordKind;
@@ -181,6 +183,11 @@ final class Desk implements EngineListener, PerpetualListener {
         return change(market, market(market).terms(), market(market).controls().safeguards().with(safeguard, value), 0);
     }
 
+    /** Lets the index of market 1 make any move at once. */
+    void allowGaps() {
+        ok(set(1, Safeguard.INDEX_JUMP_BASIS_POINTS, 0));
+    }
+
     RejectReason transfer(final long account, final long amount) {
         return run(account, it -> perpetuals.transfer(it, QUOTE, amount, new UUID(2, it.inSequence)));
     }
@@ -230,6 +237,13 @@ final class Desk implements EngineListener, PerpetualListener {
 
     RejectReason order(final long account, final int market, final long lots, final long priceTicks) {
         return order(account, request(market, lots, priceTicks));
+    }
+
+    RejectReason orderList(final long account, final OrderListType type, final OrderRequest... orders) {
+        final OrderListRequest list = new OrderListRequest();
+        list.listType = type.code();
+        System.arraycopy(orders, 0, list.orders, 0, orders.length);
+        return run(account, it -> engine.newOrderList(it, list));
     }
 
     void trade(final long buyer, final long seller, final int market, final long lots, final long priceTicks) {

@@ -6,6 +6,7 @@ import io.bourse.engine.InstrumentDefinition;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Limit;
 import io.bourse.engine.Order;
+import io.bourse.engine.OrderListType;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.RejectReason;
 import io.bourse.testing.Seeds;
@@ -52,7 +53,7 @@ class InterruptedWorkTest {
         }
         final Invariants invariants = new Invariants();
         for (int i = 0; i < 2_000; i++) {
-            both.accept(flow.oneIn(40) ? control(flow, steady) : command(flow, steady));
+            both.accept(flow.oneIn(40) ? control(flow, steady) : flow.oneIn(10) ? list(flow, steady) : command(flow, steady));
             invariants.check(steady, LongStream.rangeClosed(1, Desk.HOUSE).mapToObj(steady::wallet).toList());
             restarted.entries.clear();
             if (flow.oneIn(steady.perpetuals.views().unsafeCount() > 0 ? 10 : 100)) {
@@ -60,6 +61,23 @@ class InterruptedWorkTest {
             }
         }
         assertEquals(steady.engine.stateHash(), restarted.engine.stateHash());
+    }
+
+    private static Function<Desk, RejectReason> list(final RandomFlow flow, final Desk seen) {
+        final int user = 1 + flow.random.nextInt(Desk.USERS);
+        if (flow.oneIn(4)) {
+            final long orderId = flow.pick(
+                LongStream.concat(LongStream.of(1), seen.orders(user).stream().mapToLong(Order::orderId)).toArray());
+            return desk -> desk.run(user, it -> desk.engine.cancelOrder(it, orderId, ClientOrderId.NONE));
+        }
+        final OrderRequest entry = flow.order(1 + flow.random.nextInt(2));
+        final OrderRequest target = flow.exit(entry, true);
+        final OrderRequest stop = flow.exit(entry, false);
+        return switch (flow.random.nextInt(4)) {
+            case 0 -> desk -> desk.orderList(user, OrderListType.OCO, target, stop);
+            case 1 -> desk -> desk.orderList(user, OrderListType.OTO, entry, stop);
+            default -> desk -> desk.orderList(user, OrderListType.OTOCO, entry, target, stop);
+        };
     }
 
     private static Function<Desk, RejectReason> control(final RandomFlow flow, final Desk seen) {

@@ -64,7 +64,7 @@ final class Invariants {
             final long[] values = new long[2];
             long reducingLots = 0;
             for (final Order order : orders) {
-                if (order.instrumentId() == it.instrumentId() && !order.isWaitingStop()) {
+                if (order.instrumentId() == it.instrumentId() && !order.isWaitingStop() && !order.isPending()) {
                     final boolean reduces = OrderFlags.onlyReduces(order.flags());
                     values[order.side().code()] += reduces ? 0 : order.remainingLots() * order.priceTicks() * unit;
                     reducingLots += reduces ? order.remainingLots() : 0;

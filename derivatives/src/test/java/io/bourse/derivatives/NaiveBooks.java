@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The oracle's money, positions and orders. Every sum is calculated anew, and a trial works on a copy. */
@@ -24,6 +25,7 @@ final class NaiveBooks {
     long[][] lots = new long[FUND + 1][3];
     long[][] cost = new long[FUND + 1][3];
     long[][] fillCounts = new long[FUND + 1][3];
+    long[][] fillTimes = new long[FUND + 1][3];
     final int[][] leverage = new int[FUND + 1][3];
     final boolean[][] isIsolated = new boolean[FUND + 1][3];
     /** In the order of their time priority. */
@@ -37,6 +39,7 @@ final class NaiveBooks {
 
     static final class Trouble {
         long[] safeMarks;
+        long[] safeTimes;
         Long firstStep;
         long waitedAt;
         final Map<Long, Long> closedByTime = new HashMap<>();
@@ -56,6 +59,9 @@ final class NaiveBooks {
         boolean triggersRising;
         boolean wasStop;
         boolean follows;
+        int step;
+        /** Whether it is an exit that was triggered before its entry. */
+        boolean isHeld;
         /** Its place among the reduce-only orders. */
         long listed;
         long feesPpm;
@@ -79,8 +85,8 @@ final class NaiveBooks {
 
     /** Returns what brings the present state back. */
     Runnable save() {
-        final List<long[][]> tables = Stream.of(money, lots, cost, fillCounts).map(it -> Stream.of(it).map(long[]::clone)
-            .toArray(long[][]::new)).toList();
+        final List<long[][]> tables = Stream.of(money, lots, cost, fillCounts, fillTimes)
+            .map(it -> Stream.of(it).map(long[]::clone).toArray(long[][]::new)).toList();
         final List<Ticket> open = List.copyOf(tickets);
         final List<long[]> numbers = open.stream().map(it -> new long[] {it.lots, it.feesPpm}).toList();
         final long[] lastPrices = last.clone();
@@ -90,6 +96,7 @@ final class NaiveBooks {
             lots = tables.get(1);
             cost = tables.get(2);
             fillCounts = tables.get(3);
+            fillTimes = tables.get(4);
             last = lastPrices;
             fees = collected;
             tickets.clear();
@@ -143,6 +150,7 @@ final class NaiveBooks {
         if (troubles[a][pocket] == null) {
             troubles[a][pocket] = new Trouble();
             troubles[a][pocket].safeMarks = markets.stream().mapToLong(m -> m.formerMark).toArray();
+            troubles[a][pocket].safeTimes = markets.stream().mapToLong(m -> m.formerIndexTime).toArray();
         }
         return troubles[a][pocket];
     }
@@ -196,7 +204,27 @@ final class NaiveBooks {
     }
 
     boolean isStale(final int a, final int pocket) {
-        return sum(a, pocket, m -> m.isStale ? 1 : 0) > 0;
+        return sum(a, pocket, m -> m.isUnknown() ? 1 : 0) > 0;
+    }
+
+    long unleveraged(final int a, final int pocket) {
+        return defect == Defect.STALE_POSITIONS_BACK_OTHERS ? 0 :
+            sum(a, pocket, m -> m.isUnknown() ? notional(a, m) - positionMargin(a, m) : 0);
+    }
+
+    /** What an isolated position lacks of its initial margin. */
+    long shortfall(final int a, final NaiveMarket m) {
+        return isIsolated[a][m.id] ? Math.max(0, positionMargin(a, m) - equity(a, m.id)) : 0;
+    }
+
+    /** What the bankrupts owe in a market. */
+    long owed(final NaiveMarket m) {
+        return IntStream.range(1, FUND).filter(a -> lots[a][m.id] != 0 && equity(a, pocket(a, m)) < 0)
+            .mapToLong(a -> Math.max(0, -share(a, m))).sum();
+    }
+
+    boolean isUncovered(final NaiveMarket m) {
+        return owed(m) > Math.max(0, equity(FUND, m.id));
     }
 
     long closable(final Ticket it) {
@@ -218,7 +246,11 @@ final class NaiveBooks {
     }
 
     long available(final int a) {
-        return firmEquity(a, CROSS) - sum(a, CROSS, m -> positionMargin(a, m)) - orderMargin(a);
+        return surplus(a) - orderMargin(a);
+    }
+
+    private long surplus(final int a) {
+        return firmEquity(a, CROSS) - sum(a, CROSS, m -> positionMargin(a, m)) - unleveraged(a, CROSS);
     }
 
     long spare(final int a, final int pocket) {
@@ -239,6 +271,7 @@ final class NaiveBooks {
     boolean fill(final int a, final NaiveMarket m, final long d, final long price, final long fee, final boolean keepsMargin) {
         final int pocket = pocket(a, m);
         fillCounts[a][m.id]++;
+        fillTimes[a][m.id] = m.now;
         final boolean moves = pocket != CROSS && a != FUND;
         final long q = lots[a][m.id];
         final long k = q * d < 0 ? Math.min(Math.abs(q), Math.abs(d)) : 0;
@@ -271,16 +304,18 @@ final class NaiveBooks {
             money[FUND][m.id] += e;
             money[a][pocket] = 0;
         }
-        if (opened != 0 && moves && (carriesLoss || spare(a, CROSS) < 0)) {
+        if (opened != 0 && moves && (carriesLoss || spare(a, CROSS) < 0 || isStale(a, CROSS) && surplus(a) < 0)) {
             return false;
         }
         if (opened != 0) {
             return e >= mm && mayHold(a, m);
         }
-        if (firmEquity(a, pocket) < Math.min(e, mm) && Long.signum(d) * (price - m.mark) > m.slippage()) {
+        final boolean isFar = Long.signum(d) * (price - m.mark) > m.slippage();
+        if (isFar && firmEquity(a, pocket) < Math.min(e, mm)) {
             return false;
         }
-        return e >= mm || e >= 0 && e * maintenanceBefore >= equityBefore * mm;
+        final boolean drains = isFar && unleveraged(a, pocket) > 0 && firmEquity(a, pocket) - unleveraged(a, pocket) < mm;
+        return e >= mm && !drains || e >= 0 && e * maintenanceBefore >= equityBefore * mm;
     }
 
     private boolean mayHold(final int a, final NaiveMarket m) {
@@ -288,8 +323,9 @@ final class NaiveBooks {
             return false;
         }
         final int pocket = pocket(a, m);
-        final long left = firmEquity(a, pocket) - sum(a, pocket, it -> it == m ? 0 : positionMargin(a, it));
-        return m.isStale ? left >= notional(a, m) : pocket != CROSS || left +
+        final long left = firmEquity(a, pocket) - sum(a, pocket, it -> it == m ? 0 : it.isUnknown() ? notional(a, it) :
+            positionMargin(a, it));
+        return m.isUnknown() ? left >= notional(a, m) : pocket != CROSS || left +
             m.fee(notional(a, m)) >= Math.ceilDiv(99 * positionMargin(a, m), 100);
     }
 

@@ -38,17 +38,18 @@ final class NaiveExchange {
 
     RejectReason transfer(final int a, final long amount) {
         if (amount < 0 && books.markets.stream().anyMatch(m -> m.awaitsOperator || books.equity(FUND, m.id) < 0 ||
-            hasBankrupt())) {
+            books.isUncovered(m))) {
             return RejectReason.FUND_IN_DEFICIT;
         }
-        if (amount < 0 && books.markets.stream().anyMatch(m -> m.isStale && books.lots[a][m.id] != 0)) {
+        if (amount < 0 && books.markets.stream().anyMatch(m -> m.isUnknown() && books.lots[a][m.id] != 0)) {
             return RejectReason.STALE_INDEX;
         }
         return pay(a, CROSS, amount);
     }
 
     RejectReason pay(final int a, final int pocket, final long amount) {
-        if (amount < 0 && a == FUND && hasBankrupt()) {
+        if (amount < 0 && a == FUND && books.markets.stream().anyMatch(m -> books.isUncovered(m) || m.id == pocket &&
+            books.owed(m) > 0)) {
             return RejectReason.FUND_IN_DEFICIT;
         }
         if (amount < 0 && pocket != CROSS && books.isStale(a, pocket)) {
@@ -64,6 +65,9 @@ final class NaiveExchange {
     RejectReason adjust(final int a, final NaiveMarket m, final long amount) {
         if (!books.isIsolated[a][m.id] || books.lots[a][m.id] == 0) {
             return RejectReason.NO_ISOLATED_POSITION;
+        }
+        if (amount > Math.max(books.available(a), books.shortfall(a, m)) && books.isStale(a, CROSS)) {
+            return RejectReason.STALE_INDEX;
         }
         final RejectReason reason = pay(a, amount > 0 ? CROSS : m.id, -Math.abs(amount));
         return reason != null ? reason : pay(a, amount > 0 ? m.id : CROSS, Math.abs(amount));
@@ -81,12 +85,18 @@ final class NaiveExchange {
         }
         final int former = books.leverage[a][m.id];
         final long before = books.available(a);
+        final long free = books.withdrawable(a, CROSS);
+        final long reserved = books.unleveraged(a, CROSS);
         books.leverage[a][m.id] = leverage;
-        if (books.available(a) >= Math.min(0, before)) {
-            return null;
-        }
-        books.leverage[a][m.id] = former;
-        return RejectReason.INSUFFICIENT_MARGIN;
+        final long rise = before + reserved - books.available(a) - books.unleveraged(a, CROSS);
+        final long addition = leverage < former ? books.shortfall(a, m) : 0;
+        RejectReason reason = addition > 0 && addition + Math.max(0, rise) > free ? RejectReason.INSUFFICIENT_MARGIN : null;
+        reason = addition > 0 && books.isStale(a, CROSS) ? RejectReason.STALE_INDEX : reason;
+        reason = rise > Math.max(0, before) ? RejectReason.INSUFFICIENT_MARGIN : reason;
+        books.leverage[a][m.id] = reason == null ? leverage : former;
+        books.money[a][CROSS] -= reason == null ? addition : 0;
+        books.money[a][m.id] += reason == null ? addition : 0;
+        return reason;
     }
 
     RejectReason isolate(final int a, final NaiveMarket m, final boolean isIsolated) {
@@ -106,10 +116,10 @@ final class NaiveExchange {
         if (m.state == InstrumentState.DELISTED) {
             return RejectReason.INVALID_STATE;
         }
-        if (state == InstrumentState.TRADING && m.state != state) {
+        if (m.state != state) {
+            m.state = state;
             m.reopen(books.openInterest(m));
         }
-        m.state = state;
         m.awaitsOperator &= state == InstrumentState.HALT;
         if (state == InstrumentState.DELISTED) {
             m.settle();
@@ -157,7 +167,7 @@ final class NaiveExchange {
         do {
             orders.activateStops();
             scan();
-        } while (liquidateAll());
+        } while (liquidateAll() || orders.hasTriggered());
     }
 
     private void fund(final NaiveMarket m) {
@@ -196,7 +206,8 @@ final class NaiveExchange {
         if (q != 0 && m.isLive() && !isUnsafe(FUND, m.id)) {
             final long part = Math.abs(q) <= m.terms.get(Term.FUND_SALE_ALL_LOTS) ? Math.abs(q) :
                 Math.ceilDiv(Math.abs(q) * m.terms.get(Term.FUND_SALE_PPM), 1_000_000);
-            final long worst = m.salePrice(Long.signum(q), Math.abs(books.profit(FUND, m) / q / m.unit));
+            final long worst = m.salePrice(Long.signum(q), Math.max(Long.signum(q) * (m.fundIndex - m.index),
+                Math.min(m.discount(), books.profit(FUND, m) / Math.abs(q) / m.unit)));
             final long limit = NaiveBooks.better(Long.signum(q), worst, books.bankruptcy(FUND, m));
             orders.force(FUND, m, Math.min(part, m.terms.get(Term.FUND_SALE_MAX_LOTS)), limit, limit);
             scan();
@@ -223,7 +234,8 @@ final class NaiveExchange {
             final Optional<NaiveMarket> largest = books.markets.stream()
                 .filter(m -> books.pocket(a, m) == pocket && books.lots[a][m.id] != 0 && books.trouble(a, pocket)
                     .waitedAt != m.now)
-                .filter(m -> m.isLive() || m.isStale && defect == Defect.LIQUIDATES_WHEN_STALE)
+                .filter(m -> m.isLive() || m.isStale && defect == Defect.LIQUIDATES_WHEN_STALE ||
+                    m.state == InstrumentState.TRADING && !m.isStale && books.isUncovered(m) && books.equity(a, pocket) < 0)
                 .min(Comparator.comparingLong(m -> -m.maintenance(books.notional(a, m))));
             if (largest.isPresent()) {
                 books.tickets.removeIf(it -> it.account == a && (pocket == CROSS || it.market.id == pocket) &&
@@ -259,13 +271,13 @@ final class NaiveExchange {
         final int sign = Long.signum(books.lots[a][m.id]);
         final boolean isSolvent = books.equity(a, books.pocket(a, m)) >= 0;
         final long guaranteed = guaranteed(a, m);
-        if (orders.force(a, m, lots, guaranteed, guaranteed)) {
+        final long price = NaiveBooks.better(sign, books.bankruptcy(a, m), m.mark - sign * m.discount());
+        if (orders.force(a, m, lots, defect == Defect.BOOK_BEFORE_FUND ? guaranteed : price, guaranteed)) {
             return true;
         }
-        if (isSolvent && mayWait) {
+        if (isSolvent && mayWait && books.side(m, sign).stream().noneMatch(it -> sign * (it.price - guaranteed) >= 0)) {
             return false;
         }
-        final long price = NaiveBooks.better(sign, books.bankruptcy(a, m), m.mark - sign * m.discount());
         final long fund = books.equity(FUND, m.id);
         final boolean affords = a != FUND && fund >= sign * lots * (price - m.mark) * m.unit;
         final long cap = Math.max(Math.abs(books.lots[FUND][m.id]), m.terms.get(Term.FUND_MAX_LOTS));
@@ -278,7 +290,9 @@ final class NaiveExchange {
             return true;
         }
         final long insured = guaranteed - sign * (Math.max(0, fund) / lots / m.unit);
-        final long sale = NaiveBooks.better(sign, insured, m.salePrice(sign, Math.abs(price - m.mark)));
+        final long safe = books.trouble(a, books.pocket(a, m)).safeMarks[m.id - 1];
+        final long worst = m.salePrice(sign, Math.max(m.discount(), safe == 0 ? 0 : sign * (safe - m.mark)));
+        final long sale = sign * Math.min(sign * guaranteed, sign * NaiveBooks.better(sign, insured, worst));
         if (backstop(a, m, lots, NaiveBooks.better(sign, sale, m.mark - sign * m.discount()))) {
             return true;
         }
@@ -325,7 +339,7 @@ final class NaiveExchange {
         return NaiveBooks.better(sign, books.bankruptcy(a, m), m.mark - sign * m.slippage());
     }
 
-    private void deleverage(final int a, final NaiveMarket m, final long q, final long price) {
+    private void deleverage(final int a, final NaiveMarket m, final long q, final long wanted) {
         final List<Integer> ranking = rankings.computeIfAbsent(-Long.signum(q) * m.id, key -> new ArrayList<>());
         for (int attempt = 0; attempt < 2; attempt++) {
             if (attempt == 1) {
@@ -336,7 +350,16 @@ final class NaiveExchange {
             for (; !ranking.isEmpty(); ranking.removeFirst()) {
                 final int b = ranking.getFirst();
                 final long lots = Long.signum(q) * Math.min(Math.abs(q), Math.abs(books.lots[b][m.id]));
+                final NaiveBooks.Trouble trouble = books.trouble(a, books.pocket(a, m));
+                final boolean isNewcomer = books.fillTimes[b][m.id] > trouble.safeTimes[m.id - 1];
+                final long gap = isNewcomer ? 0 : Math.max(0, Long.signum(q) * (trouble.safeMarks[m.id - 1] - m.mark));
+                final long gain = Math.max(gap, books.profit(b, m) / Math.abs(books.lots[b][m.id]) / m.unit);
+                final long price = defect == Defect.NEWCOMERS_PAY ? wanted :
+                    NaiveBooks.better(-Long.signum(q), wanted, m.mark + Long.signum(q) * gain);
                 if (books.equity(b, books.pocket(b, m)) >= Math.max(0, lots * (price - m.mark) * m.unit)) {
+                    if (price != wanted && orders.force(a, m, Math.abs(lots), price, guaranteed(a, m))) {
+                        return;
+                    }
                     books.tickets.removeIf(it -> it.account == b && it.market == m && !books.protects(it));
                     hand(a, b, m, lots, price);
                     return;
@@ -344,7 +367,7 @@ final class NaiveExchange {
             }
         }
         if (a != FUND) {
-            hand(a, FUND, m, q, price);
+            hand(a, FUND, m, q, wanted);
         }
         if (books.equity(FUND, m.id) < 0) {
             m.state = InstrumentState.HALT;
@@ -356,16 +379,17 @@ final class NaiveExchange {
         orders.countOffBook(from, lots);
         orders.countOffBook(to, lots);
         books.close(from, m, Math.abs(lots), price, books.bankruptcy(from, m), guaranteed(from, m));
+        final long held = Long.signum(lots) * books.lots[FUND][m.id];
+        if (to == FUND && held + Math.abs(lots) > 0) {
+            m.fundIndex = held <= 0 || defect == Defect.FUND_FORGETS_ITS_INDEX ? m.index :
+                m.index + (m.fundIndex - m.index) * held / (held + Math.abs(lots));
+        }
         books.fill(to, m, lots, price, 0, false);
     }
 
     private boolean isUnsafe(final int a, final int pocket) {
         final long mm = books.maintenance(a, pocket);
         return mm > 0 && books.equity(a, pocket) < (a == FUND ? 0 : mm);
-    }
-
-    private boolean hasBankrupt() {
-        return IntStream.range(3, 3 * FUND + 3).anyMatch(i -> isUnsafe(i / 3, i % 3) && books.equity(i / 3, i % 3) < 0);
     }
 
     private BigDecimal score(final int a, final NaiveMarket m) {

@@ -27,6 +27,11 @@ final class NaiveMarket {
     long now;
     InstrumentState state = InstrumentState.TRADING;
     boolean isStale = true;
+    boolean isDisputed;
+    long reopenedAt;
+    long formerIndexTime;
+    /** The mean index at which the fund has got its lots. */
+    long fundIndex;
     boolean awaitsOperator;
     long index;
     long mark;
@@ -37,6 +42,7 @@ final class NaiveMarket {
     private final List<Long> premiums = new ArrayList<>();
     private final TreeMap<Long, Long> indexByTime = new TreeMap<>();
     private Long freshSince;
+    private long lastAgreed;
     private long reduceOnlySince;
     private long lastSample;
     private long lastRound;
@@ -94,14 +100,14 @@ final class NaiveMarket {
         return Math.max(discount(), part(Safeguard.SLIPPAGE_BASIS_POINTS));
     }
 
-    /** The fund's worst price for a position of this sign. */
-    long salePrice(final int sign, final long entryDistance) {
-        final long period = 300 * Desk.SECOND;
-        final Long earlier = indexByTime.lowerKey(indexByTime.lastKey() / period * period);
-        final long move = indexByTime.tailMap(earlier == null ? 0 : earlier / period * period).values().stream()
-            .mapToLong(it -> sign * (it - index)).max().orElseThrow();
+    /** The fund's worst price for a position of this sign, if it may give way by a distance. */
+    long salePrice(final int sign, final long distance) {
         return mark - sign * Math.max(mark * terms.get(Term.FUND_SALE_BASIS_POINTS) / 10_000,
-            Math.min(part(Safeguard.FUND_RANGE_BASIS_POINTS), Math.max(move, entryDistance)));
+            Math.min(part(Safeguard.FUND_RANGE_BASIS_POINTS), distance));
+    }
+
+    boolean isUnknown() {
+        return isStale || isDisputed && defect != Defect.OPENS_IN_A_DISPUTE;
     }
 
     boolean isLive() {
@@ -113,8 +119,12 @@ final class NaiveMarket {
     }
 
     void reopen(final long openInterest) {
-        reopensAt = openInterest == 0 || defect == Defect.NO_REOPENING ? 0 : now +
-            safeguards.get(Safeguard.REOPEN_MS) * 1_000_000;
+        final long duration = safeguards.get(Safeguard.REOPEN_MS) * 1_000_000;
+        final boolean isOpen = state == InstrumentState.TRADING && !isStale;
+        if (isOpen && (now >= reopenedAt + duration + 60 * Desk.SECOND || defect == Defect.REOPENS_AGAIN)) {
+            reopensAt = openInterest == 0 || duration == 0 || defect == Defect.NO_REOPENING ? 0 : now + duration;
+            reopenedAt = reopensAt == 0 ? 0 : now;
+        }
     }
 
     void restrict(final boolean isOn) {
@@ -130,6 +140,7 @@ final class NaiveMarket {
 
     void tick(final NaiveBooks books) {
         formerMark = mark;
+        formerIndexTime = indexByTime.isEmpty() ? 0 : indexByTime.lastKey();
         updatePrices(books.side(this, 1), books.side(this, -1), books.last[id], books.openInterest(this));
         if (isLive() && now / (5 * Desk.SECOND) > lastSample) {
             lastSample = now / (5 * Desk.SECOND);
@@ -142,23 +153,30 @@ final class NaiveMarket {
         final List<Integer> fresh = observations.keySet().stream().filter(it -> now - observations.get(it)[1] <= 10 * Desk.SECOND)
             .toList();
         final boolean hasQuorum = fresh.size() >= terms.get(Term.SOURCES_MIN);
-        if (!hasQuorum || index(fresh) == 0) {
+        final long agreed = hasQuorum ? index(fresh) : 0;
+        isDisputed = hasQuorum && agreed == 0;
+        if (agreed == 0) {
             if (!hasQuorum || indexByTime.tailMap(now - 3 * Desk.SECOND).isEmpty()) {
+                if (isDisputed && !isStale) {
+                    observations.clear();
+                }
                 isStale = true;
                 freshSince = null;
+                lastAgreed = 0;
                 bases.clear();
             }
             return;
         }
+        lastAgreed = agreed;
         freshSince = freshSince == null ? now : freshSince;
         if (isStale && now - freshSince < terms.get(Term.RESUME_MS) * 1_000_000) {
             return;
         }
         if (isStale) {
+            isStale = false;
             reopen(openInterest);
         }
-        isStale = false;
-        index = index(fresh);
+        index = agreed;
         indexByTime.put(now, index);
         bases.add(bids.isEmpty() || asks.isEmpty() ? 0 : (bids.getFirst().price + asks.getFirst().price) / 2.0 - index);
         final long leftMs = Math.max(0, (lastRound + 1) * interval() - now) / 1_000_000;
@@ -185,6 +203,7 @@ final class NaiveMarket {
     void settle() {
         mark = defect == Defect.SETTLES_AT_MARK ? mark : settlement();
         isStale = false;
+        isDisputed = false;
     }
 
     private long nextRate() {
@@ -238,13 +257,19 @@ final class NaiveMarket {
         final List<Integer> near = fresh.stream().filter(it -> defect == Defect.OUTLIER_COUNTS ||
             10_000 * Math.abs(observations.get(it)[0] - median) <=
                 Math.max(5_000, safeguards.get(Safeguard.INDEX_TOLERANCE_BASIS_POINTS) * median)).toList();
-        final long jumpMax = defect == Defect.NO_JUMP_LIMIT ? 0 : index * safeguards.get(Safeguard.INDEX_JUMP_BASIS_POINTS);
-        if (near.isEmpty() || near.size() == 1 && jumpMax > 0 && 10_000 * Math.abs(median - index) > Math.max(10_000, jumpMax)) {
+        final long low = prices[(prices.length - 1) / 2];
+        final long high = prices[prices.length / 2];
+        long agreed = Math.max(low, Math.min(high, index));
+        if (near.size() > 1) {
+            agreed = Math.round(near.size() < fresh.size() - 1 ? median : near.stream()
+                .mapToDouble(it -> observations.get(it)[0] * terms.weight(it)).sum() /
+                near.stream().mapToInt(terms::weight).sum());
+        } else if (high - low > Math.max(1, low / 20) && (index == 0 || index == agreed)) {
             return 0;
         }
-        return Math.round(near.size() < fresh.size() - 1 ? median :
-            near.stream().mapToDouble(it -> observations.get(it)[0] * terms.weight(it)).sum() / near.stream()
-                .mapToInt(terms::weight).sum());
+        final long last = prices.length == 1 ? index : lastAgreed;
+        final long jumpMax = defect == Defect.NO_JUMP_LIMIT ? 0 : last * safeguards.get(Safeguard.INDEX_JUMP_BASIS_POINTS);
+        return jumpMax > 0 && Math.abs(agreed - last) > (prices.length == 1 ? 1 : 3) * Math.max(1, jumpMax / 10_000) ? 0 : agreed;
     }
 
     private long interval() {

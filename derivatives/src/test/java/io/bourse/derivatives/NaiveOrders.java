@@ -83,7 +83,8 @@ final class NaiveOrders {
             books.tickets.remove(it);
             return;
         }
-        final long price = affordable(it, it.market.rangeEnd(it.sign));
+        it.step = Math.min(20, it.step + (it.market.movesStops() ? 1 : 0));
+        final long price = affordable(it, it.market.mark + (it.market.rangeEnd(it.sign) - it.market.mark) * it.step / 20);
         if (price != it.price && it.market.movesStops() && defect != Defect.STOPS_STAND_STILL) {
             books.tickets.remove(it);
             it.price = price;
@@ -109,6 +110,8 @@ final class NaiveOrders {
         execute(it);
         if (it.follows && !books.protects(it)) {
             books.tickets.remove(it);
+        } else if (it.follows && books.tickets.contains(it)) {
+            it.price = affordable(it, it.market.mark);
         }
         if (it.has(OrderFlags.CLOSE_POSITION)) {
             it.flags |= OrderFlags.REDUCE_ONLY;
@@ -121,14 +124,20 @@ final class NaiveOrders {
             return;
         }
         triggered.addAll(books.tickets.stream().filter(it -> it.market == m && it.has(OrderFlags.TRIGGER_ON_MARK) == isMark &&
-            !triggered.contains(it) && prices.stream().anyMatch(price -> isReached(it, price))).toList());
+            !triggered.contains(it) && !it.isHeld && prices.stream().anyMatch(price -> isReached(it, price))).toList());
+    }
+
+    boolean hasTriggered() {
+        return triggered.stream().anyMatch(it -> it.market.state == InstrumentState.TRADING);
     }
 
     void activateStops() {
         for (final NaiveMarket m : books.markets) {
             for (int i = 0; i < triggered.size() && m.state == InstrumentState.TRADING; i++) {
                 final Ticket it = triggered.get(i);
-                if (it.market == m && books.tickets.remove(it)) {
+                if (it.market == m && it.has(OrderFlags.ENDS_WITH_POSITION) && books.closable(it) == 0 && !isOrphan(it)) {
+                    it.isHeld = true;
+                } else if (it.market == m && books.tickets.remove(it)) {
                     it.stop = 0;
                     if (check(it) == null) {
                         activate(it);
@@ -136,13 +145,21 @@ final class NaiveOrders {
                 }
             }
         }
-        triggered.removeIf(it -> it.stop == 0 || !books.tickets.contains(it));
+        triggered.removeIf(it -> it.stop == 0 || it.isHeld || !books.tickets.contains(it));
     }
 
     void cutReducingOrders() {
         books.tickets.removeIf(it -> it.has(OrderFlags.REDUCE_ONLY) && books.closable(it) == 0);
         books.tickets.removeAll(
             books.tickets.stream().filter(it -> it.has(OrderFlags.ENDS_WITH_POSITION) && isOrphan(it)).toList());
+        for (final Ticket it : books.tickets) {
+            if (it.isHeld && books.closable(it) > 0) {
+                it.isHeld = false;
+                if (!it.has(OrderFlags.TRIGGER_ON_MARK) && isReached(it, books.last[it.market.id])) {
+                    triggered.add(it);
+                }
+            }
+        }
         final List<Ticket> furthestFirst = books.tickets.stream().filter(it -> it.reduces() && it.stop == 0)
             .sorted(Comparator.<Ticket>comparingLong(it -> defect == Defect.NEWEST_IS_CUT ? 0 : it.sign * it.price)
                 .thenComparingLong(it -> -it.listed)).toList();
@@ -176,7 +193,7 @@ final class NaiveOrders {
         if (closes && it.wasStop && it.stop == 0) {
             return null;
         }
-        if (it.market.isStale) {
+        if (it.market.isUnknown()) {
             return RejectReason.STALE_INDEX;
         }
         if (!closes && it.market.isReduceOnly) {
@@ -227,6 +244,15 @@ final class NaiveOrders {
             if (taker.lots == 0) {
                 break;
             }
+            final boolean isOwn = maker.account == taker.account && defect != Defect.STOPS_TRADE_WITH_THEIR_OWNER;
+            if (isOwn && closesLots(taker)) {
+                books.tickets.remove(maker);
+                continue;
+            }
+            if (isOwn && closesLots(maker)) {
+                taker.timeInForce = TimeInForce.IOC;
+                break;
+            }
             maker.lots = maker.reduces() ? Math.min(maker.lots, books.closable(maker)) : maker.lots;
             final Runnable undo = books.save();
             final Ticket refused = maker.lots == 0 ? maker : trade(maker, taker);
@@ -246,6 +272,10 @@ final class NaiveOrders {
             }
         }
         return prices;
+    }
+
+    private boolean closesLots(final Ticket it) {
+        return books.closable(it) > 0 && (books.protects(it) || it.has(OrderFlags.LIQUIDATION));
     }
 
     /** Returns the order that may not have this trade, or null. */

@@ -3,8 +3,10 @@ package io.bourse.derivatives;
 import io.bourse.engine.InstrumentDefinition;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderRequest;
+import io.bourse.engine.OrderRules;
 import io.bourse.engine.OrderType;
 import io.bourse.engine.TimeInForce;
+import io.bourse.engine.book.Side;
 
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -100,6 +102,23 @@ final class RandomFlow {
     long pause(final long nowNs) {
         final long interval = TimeUnit.HOURS.toNanos(8);
         return oneIn(25) ? interval - (nowNs + pick(3, 3, 3, -900) * Desk.SECOND) % interval : pick(1, 1, 2, 6) * Desk.SECOND;
+    }
+
+    OrderRequest exit(final OrderRequest entry, final boolean isTarget) {
+        final int sign = entry.side == Side.BUY.code() ? 1 : -1;
+        final long ticks = prices[entry.instrumentId] * (1_000 + (isTarget ? sign : -sign) * pick(10, 30, 80)) / 1_000;
+        final OrderType type = isTarget ? OrderType.of((int) pick(OrderType.LIMIT_MAKER.code(), OrderType.TAKE_PROFIT.code(),
+            OrderType.TAKE_PROFIT_LIMIT.code())) : oneIn(3) ? OrderType.STOP_LOSS_LIMIT : OrderType.STOP_LOSS;
+        final OrderRequest it = Desk.request(entry.instrumentId, -sign * entry.quantityLots, ticks);
+        it.orderType = type.code();
+        it.priceTicks = OrderRules.hasLimit(type.code()) ? ticks : 0;
+        it.flags = OrderFlags.REDUCE_ONLY;
+        if (OrderRules.isStop(type.code())) {
+            it.trailingDeltaBasisPoints = oneIn(8) ? 100 : 0;
+            it.stopPriceTicks = it.trailingDeltaBasisPoints == 0 ? ticks : 0;
+            it.flags |= (int) pick(0, OrderFlags.TRIGGER_ON_MARK, OrderFlags.PRICE_PROTECT);
+        }
+        return it;
     }
 
     OrderRequest order(final int market) {

@@ -44,7 +44,7 @@ final class Activations {
     private void enterPending(final Order order) {
         final Instrument instrument = order.instrument;
         final OrderDetails details = order.details;
-        final long lastTicks = instrument.lastTradePriceTicks;
+        final long lastTicks = instrument.watchedTicks(order.flags());
         if (lastTicks == 0 && (order.orderType == OrderType.MARKET || order.orderType.isStop() && details.stopPriceTicks == 0)) {
             // The working order has traded only with own orders, so there is no price to start from.
             lifecycle.expire(order, CloseReason.ORDER_LIST);
@@ -53,6 +53,10 @@ final class Activations {
         if (details.trailingDeltaBasisPoints != 0 && (details.stopPriceTicks == 0 || order.isStopReached(lastTicks))) {
             TrailingStops.start(order);
             details.entryStopPriceTicks = details.stopPriceTicks;
+        }
+        if (!instrument.clearing.isPrefunded()) {
+            arm(order);
+            return;
         }
         final Order other = lists.other(order);
         final boolean isSecond = other != null && other.locked != 0;
@@ -79,6 +83,17 @@ final class Activations {
             instrument.stops.park(order);
         } else {
             lifecycle.expire(order, CloseReason.CAPACITY);
+        }
+    }
+
+    /** A stop on the mark price, or one with price protection, is left to the next mark price. */
+    private void arm(final Order exit) {
+        final boolean watchesTrades = !OrderFlags.triggersOnMark(exit.flags()) && !OrderFlags.isPriceProtected(exit.flags());
+        if (!exit.orderType.isStop() || watchesTrades && exit.isStopReached(exit.instrument.lastTradePriceTicks)) {
+            enterMarket(exit);
+        } else {
+            triggered.remove(exit);
+            exit.instrument.stops.park(exit);
         }
     }
 
@@ -130,6 +145,11 @@ final class Activations {
 
     private void enterMarket(final Order order) {
         final Instrument instrument = order.instrument;
+        if (margins.awaitsEntry(order)) {
+            triggered.remove(order);
+            instrument.stops.hold(order);
+            return;
+        }
         final CloseReason refusal = margins.checkTrigger(order);
         if (refusal != null) {
             lifecycle.expire(order, refusal);
@@ -137,8 +157,12 @@ final class Activations {
         }
         triggered.remove(order);
         order.location = null;
+        final boolean isExit = Exits.govern(order) && !OrderLists.isWorking(order);
+        if (isExit && order.orderType.isStop()) {
+            lifecycle.exits.onTriggered(order);
+        }
         margins.fitTriggered(order);
-        final Order other = order.orderType.isStop() ? lists.other(order) : null;
+        final Order other = order.orderType.isStop() && !isExit ? lists.other(order) : null;
         if (other != null) {
             takeOver(order, other);
         }

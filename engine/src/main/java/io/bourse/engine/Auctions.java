@@ -101,6 +101,11 @@ final class Auctions {
     }
 
     private boolean passesMargin(final Order maker, final Order taker, final long priceTicks, final long lots) {
+        final Order obstacle = margins.ownObstacle(maker, taker);
+        if (obstacle != null) {
+            lifecycle.expire(obstacle, CloseReason.SELF_TRADE_PREVENTION);
+            return false;
+        }
         final boolean isMakerCut = margins.cut(maker);
         final boolean isTakerCut = margins.cut(taker);
         if (isMakerCut || isTakerCut) {

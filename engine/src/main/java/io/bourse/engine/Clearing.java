@@ -44,6 +44,11 @@ public interface Clearing {
         return request.flags == 0 ? null : RejectReason.INVALID_ORDER_FLAGS;
     }
 
+    /** Whether the last trade is recent enough to hold back a stop on the mark price that has price protection. */
+    default boolean hasRecentTrade(final Instrument instrument) {
+        return true;
+    }
+
     /** Returns why the product has no order lists, or null. */
     default RejectReason checkList() {
         return null;

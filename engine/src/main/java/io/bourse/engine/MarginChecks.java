@@ -91,6 +91,42 @@ final class MarginChecks {
         return Math.clamp(ticks, instrument.priceStepTicks, PriceBand.onStep(instrument, Side.BUY, instrument.maxPriceTicks));
     }
 
+    /** Where a market stop rests after it has taken all within a limit. The next order must not get that limit. */
+    long restingLimit(final Order order, final long limitTicks) {
+        return rules.since(RuleLevel.V0_12) ? protectiveLimit(order, order.instrument.reference.ticks()) : limitTicks;
+    }
+
+    /**
+     * A trade of an account with itself would use up an order that protects its position, and close nothing. Returns the order
+     * that must give way, or null.
+     */
+    Order ownObstacle(final Order maker, final Order taker) {
+        if (maker.account != taker.account || !rules.since(RuleLevel.V0_12)) {
+            return null;
+        }
+        if (closesLots(taker)) {
+            return maker;
+        }
+        return closesLots(maker) ? taker : null;
+    }
+
+    private static boolean closesLots(final Order order) {
+        return order.protectsPosition() && closableLots(order) > 0;
+    }
+
+    /** Whether a triggered stop has nothing to close yet, and must wait for a fill of its entry. */
+    boolean awaitsEntry(final Order order) {
+        final Instrument instrument = order.instrument;
+        return !instrument.clearing.isPrefunded() && rules.since(RuleLevel.V0_12) && margining(instrument).awaitsEntry(order);
+    }
+
+    /** Returns why a list that has passed the checks of its orders may not enter the market of a perpetual, or null. */
+    static RejectReason checkList(
+        final OrderListType type, final OrderRequest[] requests, final Instrument instrument, final Account account) {
+        final RejectReason reason = Exits.check(type, requests, instrument);
+        return reason == null ? margining(instrument).checkExits(account, instrument, type.hasPair() ? 2 : 1) : reason;
+    }
+
     /** Whether the instrument has margin, under the rules that keep a position protected. */
     boolean isGuarded(final Instrument instrument) {
         return !instrument.clearing.isPrefunded() && rules.since(RuleLevel.V0_11);
@@ -209,7 +245,11 @@ final class MarginChecks {
                 }
                 continue;
             }
-            final long lots = Math.min(allowedLots(maker), taker.remainingLots - tradedLots);
+            final Order obstacle = ownObstacle(maker, taker);
+            if (obstacle == taker) {
+                break;
+            }
+            final long lots = obstacle == maker ? 0 : Math.min(allowedLots(maker), taker.remainingLots - tradedLots);
             if (lots == 0) {
                 continue;
             }

@@ -84,10 +84,25 @@ public final class MarginOperations {
 
     /** Moves a stop of {@link Margining#onStopRests} to the present end of the price range, where it may trade and end. */
     public void follow(final Order order) {
-        final long limitTicks = MarginChecks.protectiveLimit(order, rangeEnd(order.instrument, order.side));
+        follow(order, rangeEnd(order.instrument, order.side));
+    }
+
+    /** The same to another price, as far as its owner can afford that. */
+    public void follow(final Order order, final long priceTicks) {
+        final long limitTicks = MarginChecks.protectiveLimit(order, priceTicks);
         if (limitTicks != order.priceTicks) {
             matcher.move(order, limitTicks);
         }
+    }
+
+    /** Whether an order is an exit of a list whose entry is still open. */
+    public boolean hasOpenEntry(final Order exit) {
+        return lifecycle.exits.hasOpenEntry(exit);
+    }
+
+    /** Arms an exit again that has waited for {@link Margining#awaitsEntry}. */
+    public void arm(final Order exit) {
+        lifecycle.exits.letIn(exit);
     }
 
     /** Delists an instrument like the operator's command. */

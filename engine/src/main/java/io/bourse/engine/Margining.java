@@ -4,8 +4,8 @@ import io.bourse.engine.book.Side;
 
 /**
  * The clearing of an instrument whose orders are backed by margin instead of their whole value. Besides moving the money, it
- * decides whether an order may enter and whether each fill may happen. Such an instrument has no order lists, icebergs or
- * orders by amount, and its reference price is the mark price.
+ * decides whether an order may enter and whether each fill may happen. Such an instrument has no icebergs or orders by
+ * amount, and its reference price is the mark price.
  */
 public interface Margining extends Clearing {
     /** The result of {@link #tryFill}. */
@@ -34,6 +34,16 @@ public interface Margining extends Clearing {
 
     /** A market stop has become a limit order, which the module keeps in reach with {@link MarginOperations#follow}. */
     default void onStopRests(final Order order) {
+    }
+
+    /** Whether an exit has nothing to close, but an order that can still open its lots. */
+    default boolean awaitsEntry(final Order exit) {
+        return false;
+    }
+
+    /** Returns why an account may not add a list with this many exits, or null. */
+    default RejectReason checkExits(final Account account, final Instrument instrument, final int count) {
+        return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
     }
 
     /** Forgets the trades that have passed {@link #tryFill}. */

@@ -70,6 +70,10 @@ final class Matcher implements BookListener {
         accept(order);
         lifecycle.register(order);
         order.instrument.stops.hold(order);
+        if (Exits.govern(order)) {
+            // Its reservation is only a value, for which no money is locked.
+            lifecycle.lock(order, order.reservation(order.remainingLots));
+        }
     }
 
     /** Accepts an order and reports it as filled at its limit. No book, price or balance changes. */
@@ -169,6 +173,15 @@ final class Matcher implements BookListener {
             return false;
         }
         makerCount++;
+        final Order obstacle = margins.ownObstacle(maker, taker);
+        if (obstacle == maker) {
+            lifecycle.expire(maker, CloseReason.SELF_TRADE_PREVENTION);
+            return false;
+        }
+        if (obstacle == taker) {
+            refusal = CloseReason.SELF_TRADE_PREVENTION;
+            return false;
+        }
         final boolean isCut = margins.cut(maker);
         if (isCut) {
             return false;
@@ -317,7 +330,7 @@ final class Matcher implements BookListener {
             return OrderStatus.FILLED;
         }
         if (margins.isProtectiveStop(order) && !order.orderType.hasLimit() && refusal == null) {
-            lifecycle.setLimit(order, limitTicks);
+            lifecycle.setLimit(order, margins.restingLimit(order, limitTicks));
             MarginChecks.onStopRests(order);
         }
         CloseReason reason = expiryReason(order, outsideBand);

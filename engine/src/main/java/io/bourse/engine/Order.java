@@ -133,9 +133,9 @@ public final class Order extends Keyed {
         return details.flags;
     }
 
-    /** Whether it has a limit and is no stop that still waits for its trigger. */
+    /** Whether it has a limit and waits neither for its trigger nor for its working order. */
     public boolean hasWorkingLimit() {
-        return orderType.hasLimit() && (triggered || !orderType.isStop());
+        return orderType.hasLimit() && (triggered || !orderType.isStop()) && !isPending();
     }
 
     /** Client order id; empty for none. The caller must not change it. */

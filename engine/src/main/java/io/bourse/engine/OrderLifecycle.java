@@ -9,6 +9,7 @@ final class OrderLifecycle implements DueTask {
     private final TouchedBooks touched;
     private final OrderLists lists;
     private final Rules rules;
+    final Exits exits;
     private long cancelledCount;
 
     OrderLifecycle(
@@ -21,6 +22,7 @@ final class OrderLifecycle implements DueTask {
         this.touched = touched;
         this.lists = lists;
         this.rules = rules;
+        exits = new Exits(orders, lists, triggered, this);
     }
 
     @Override
@@ -147,6 +149,10 @@ final class OrderLifecycle implements DueTask {
         if (order.details.listId == 0) {
             return;
         }
+        if (Exits.govern(order)) {
+            exits.onEnded(order, cancelled);
+            return;
+        }
         final Order pending = lists.pending(order);
         if (pending != null) {
             if (cancelled == null && order.executedLots != 0) {
@@ -170,7 +176,7 @@ final class OrderLifecycle implements DueTask {
         }
     }
 
-    private void endOther(final Order order, final CloseReason cancelled) {
+    void endOther(final Order order, final CloseReason cancelled) {
         if (cancelled == null) {
             expire(order, CloseReason.ORDER_LIST);
         } else {

@@ -54,7 +54,10 @@ final class OrderListCommands {
         if (unsuited != null) {
             return unsuited;
         }
-        final RejectReason reason = check(type, list.orders, instrument, account, result);
+        RejectReason reason = check(type, list.orders, instrument, account, result);
+        if (reason == null && !instrument.clearing.isPrefunded()) {
+            reason = MarginChecks.checkList(type, list.orders, instrument, account);
+        }
         if (reason == null) {
             enter(type, list, instrument, account, content, timestampNs, result);
         }
@@ -106,7 +109,7 @@ final class OrderListCommands {
                 ? validator.check(request, instrument, account, idTaken)
                 : validator.checkPending(request, instrument, account, idTaken);
             if (reason == null && !type.hasWorking() && request.orderType == OrderType.LIMIT_MAKER.code() &&
-                PriceBand.isOutside(instrument, request.priceTicks)) {
+                instrument.clearing.isPrefunded() && PriceBand.isOutside(instrument, request.priceTicks)) {
                 // In band mode EXPIRE it would expire at once, and its pair with it.
                 reason = RejectReason.PRICE_OUTSIDE_BAND;
             }
@@ -140,7 +143,7 @@ final class OrderListCommands {
         final long content, final long timestampNs, final CommandResult result) {
         final long listId = matcher.lastOrderId + 1;
         listener.onOrderListAccepted(listId, account.accountId, instrument.instrumentId, type, list.clientListId);
-        if (!type.hasWorking()) {
+        if (!type.hasWorking() && instrument.clearing.isPrefunded()) {
             // Only one of the two will be executed, so the second locks only what it needs beyond the first.
             lockAmounts[1] = Math.max(0, lockAmounts[1] - lockAmounts[0]);
         }
@@ -154,7 +157,7 @@ final class OrderListCommands {
             details.listId = listId;
             details.listType = type;
             if (order.orderType.isStop()) {
-                details.trigger(triggerTicks[i], instrument.lastTradePriceTicks);
+                details.trigger(triggerTicks[i], instrument.watchedTicks(request.flags));
             }
             if (i > 0 && type.hasWorking()) {
                 matcher.hold(order);

@@ -30,14 +30,21 @@ final class OrderLists {
 
     /** The first pending order that waits for the end of this one; else null. */
     Order pending(final Order order) {
+        return isWorking(order) ? orders.get(order.orderId - 1) : null;
+    }
+
+    /** Whether it is the working order of a list. */
+    static boolean isWorking(final Order order) {
         final OrderDetails details = order.details;
-        return details.listId != 0 && details.listType.hasWorking() && order.orderId == workingId(details)
-            ? orders.get(order.orderId - 1) : null;
+        return details.listId != 0 && details.listType.hasWorking() && order.orderId == workingId(details);
     }
 
     /** Whether it depends on other open orders, or they on it. */
     boolean isLinked(final Order order) {
-        return order.details.listId != 0 && (other(order) != null || working(order) != null || pending(order) != null);
+        if (isWorking(order)) {
+            return pending(order) != null || orders.get(order.details.listId) != null;
+        }
+        return order.details.listId != 0 && (other(order) != null || working(order) != null);
     }
 
     private static long workingId(final OrderDetails details) {

@@ -225,7 +225,7 @@ final class OrderRecords implements StatePart {
             return false;
         }
         if (order.isPending()) {
-            return details.listId != 0 && order.locked == 0;
+            return OrderFlags.onlyReduces(details.flags) || details.listId != 0 && order.locked == 0;
         }
         return order.location == OrderLocation.RESTING
             ? order.priceTicks > 0 && hiddenLots >= 0 && hiddenLots < order.remainingLots &&

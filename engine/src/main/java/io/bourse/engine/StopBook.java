@@ -147,7 +147,7 @@ final class StopBook {
         collect(parked, side(true), highest);
         collect(parked, side(false), lowest);
         if (instrument.clearing.setsReferencePrice()) {
-            collectProtected(protectedOnTrades, lastTicks, instrument);
+            collectProtected(false, lastTicks, instrument);
         }
         trail(risingTrailing, false, firstTicks, lastTicks);
         trail(fallingTrailing, false, firstTicks, lastTicks);
@@ -158,22 +158,27 @@ final class StopBook {
     int triggerOnMark(final long markTicks, final Instrument instrument) {
         collect(parkedOnMark, side(true), markTicks);
         collect(parkedOnMark, side(false), markTicks);
-        collectProtected(protectedOnMark, markTicks, instrument);
+        collectProtected(true, markTicks, instrument);
         // The mark price may have caught up with a trade that was too far from it.
-        collectProtected(protectedOnTrades, instrument.lastTradePriceTicks, instrument);
+        collectProtected(false, instrument.lastTradePriceTicks, instrument);
         trail(risingTrailing, true, markTicks, markTicks);
         trail(fallingTrailing, true, markTicks, markTicks);
         return queueCollected();
     }
 
-    private void collectProtected(final OrderBook book, final long priceTicks, final Instrument instrument) {
-        if (priceTicks != 0 && pricesAgree(instrument)) {
+    private void collectProtected(final boolean isOnMark, final long priceTicks, final Instrument instrument) {
+        final OrderBook book = isOnMark ? protectedOnMark : protectedOnTrades;
+        if (priceTicks != 0 && pricesAgree(instrument, isOnMark)) {
             collect(book, side(true), priceTicks);
             collect(book, side(false), priceTicks);
         }
     }
 
-    private static boolean pricesAgree(final Instrument instrument) {
+    /** An old trade says nothing against the mark price. It stays a false price for the stops that watch trades. */
+    private static boolean pricesAgree(final Instrument instrument, final boolean isOnMark) {
+        if (isOnMark && !instrument.clearing.hasRecentTrade(instrument)) {
+            return true;
+        }
         final long lastTicks = instrument.lastTradePriceTicks;
         final long markTicks = instrument.reference.ticks();
         return lastTicks == 0 ||
@@ -181,7 +186,8 @@ final class StopBook {
     }
 
     private static boolean isSuspended(final Order order) {
-        return OrderFlags.isPriceProtected(order.flags()) && !pricesAgree(order.instrument);
+        return OrderFlags.isPriceProtected(order.flags()) &&
+            !pricesAgree(order.instrument, OrderFlags.triggersOnMark(order.flags()));
     }
 
     private OrderBook bookOf(final Order order) {

@@ -47,6 +47,8 @@ final class Trades {
         trade.takerReserved = fill(taker, priceTicks, lots);
         listener.onTrade(instrument, tradeId, maker, taker, priceTicks, lots, trade.quoteAmount, trade.makerFee, trade.takerFee);
         instrument.clearing.settle(trade);
+        armExits(maker);
+        armExits(taker);
         updateResting(maker, lots);
         if (taker.location == OrderLocation.RESTING) {
             updateResting(taker, lots);
@@ -70,6 +72,12 @@ final class Trades {
             protect(order, lots);
         }
         return reserved;
+    }
+
+    private void armExits(final Order order) {
+        if (Exits.govern(order) && order.remainingLots > 0) {
+            lifecycle.exits.onFill(order);
+        }
     }
 
     private void protect(final Order quote, final long lots) {
