@@ -72,6 +72,7 @@ class IncidentsTest {
     @Test
     void shouldFreeNoCollateralForUnrealisedProfitUnlikeHyperliquid() {
         desk.trade(1, RICH, 1, 100, 1_000);
+        desk.allowGaps();
         desk.index(1_500);
 
         assertTrue(desk.wallet(1).available() > 40_000);
@@ -85,6 +86,7 @@ class IncidentsTest {
         desk.trade(RICH, 1, 1, 90, 1_000);
         desk.hold(6, 1_045);
         assertEquals(-90, desk.market(1).fund().lots());
+        desk.allowGaps();
         desk.index(5_000);
 
         assertEquals(0, desk.market(1).openInterestLots());

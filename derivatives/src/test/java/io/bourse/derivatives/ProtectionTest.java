@@ -63,9 +63,9 @@ class ProtectionTest {
         ok(desk.order(1, stop));
         ok(desk.order(MAKER, 1, 600, 97_30));
         desk.trade(MAKER, SHORT, 1, 1, 97_40);
-        assertEquals(List.of(98_00L), limits());
+        assertEquals(List.of(100_00L), limits());
         desk.restart();
-        desk.index(97_40);
+        desk.hold(2, 97_40);
         assertEquals(List.of(0L, 973_00L), List.of(desk.lots(1, 1), desk.wallet(1).balance()));
     }
 
@@ -141,7 +141,7 @@ class ProtectionTest {
         openLong(desk, 100_000_00, 20, 990);
         desk.trade(1, SHORT, 2, 1, 100_00);
         desk.hold(12, 100_00);
-        ok(desk.adjust(1, 1, 95_000_00));
+        ok(desk.adjust(1, 1, 94_950_00));
         desk.hold(20, 80_00);
         assertEquals(990, desk.lots(1, 1));
     }

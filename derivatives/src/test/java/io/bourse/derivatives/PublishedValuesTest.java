@@ -104,6 +104,7 @@ class PublishedValuesTest {
         assertEquals(2 * 95, desk.position(1, 1).cost());
         desk.index(90);
         assertEquals(1_000 - 10, desk.wallet(1).equity());
+        desk.allowGaps();
         desk.index(60);
         assertEquals(1_000 - 70, desk.wallet(1).equity());
     }

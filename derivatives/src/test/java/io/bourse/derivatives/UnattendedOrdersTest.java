@@ -117,6 +117,7 @@ class UnattendedOrdersTest {
         ok(desk.order(1, closing(OrderFlags.ENDS_WITH_POSITION)));
         desk.trade(MAKER, SHORT, 1, 1, 99_00);
         ok(desk.order(MAKER, 1, 20, 99_00));
+        desk.hold(10, 100_00);
         assertEquals(List.of(0L, List.of()), List.of(desk.lots(1, 1), desk.orders(1)));
     }
 
