@@ -6,20 +6,15 @@ import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.RejectReason;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Checks the promises that concern the state between two commands. */
 final class Audit {
-    /** By then, a reopening and the wait for the book are over. */
-    private static final int BANKRUPT_SECONDS_MAX = 20;
 
     /** What the funds had when they last held no position. Fees of earlier attempts must not hide the gain of a later one. */
     long settledFunds;
 
-    private final Map<List<Long>, Integer> bankruptSeconds = new HashMap<>();
     private final Venue venue;
     private final BiConsumer<Finding, String> findings;
 
@@ -57,6 +52,9 @@ final class Audit {
         if (reason == null && owed > held + shared) {
             findings.accept(Finding.UNCOVERED_TRANSFER, "account " + account + " has left " + held + " for claims of " + owed);
         }
+        if (reason == null) {
+            checkStalePositions(account);
+        }
     }
 
     /** The holder of a position in an open market tries to close a lot, and to add a cent of margin. */
@@ -66,7 +64,9 @@ final class Audit {
             return;
         }
         accept(venue.transfer(account, 1), account, "a transfer");
-        if (venue.position(account, market).orElseThrow().isIsolated() && venue.wallet(account).withdrawable() > 0) {
+        final boolean lacksMargin = venue.position(account, market).stream()
+            .anyMatch(it -> it.isIsolated() && it.isolatedEquity() < it.needs().positionMargin());
+        if (lacksMargin && venue.wallet(account).withdrawable() > 0) {
             accept(venue.run(account, it -> venue.perpetuals.adjustMargin(it, market, 1)), account, "more margin");
         }
         final OrderRequest order = Venue.request(market, -Long.signum(lots), 0);
@@ -74,18 +74,27 @@ final class Audit {
         accept(venue.order(account, order), account, "a reduce-only order");
     }
 
-    /** A loss must not be left to grow in an open market. */
-    void checkBankrupts() {
-        for (final WalletView wallet : venue.customers()) {
-            for (final int market : Venue.MARKETS) {
-                final boolean waits = wallet.positions().stream().anyMatch(it -> it.instrumentId() == market && it.lots() != 0 &&
-                    (it.isIsolated() ? it.isolatedEquity() : wallet.equity()) < 0 && venue.isOpen(market));
-                final List<Long> key = List.of(wallet.accountId(), (long) market);
-                bankruptSeconds.put(key, waits ? bankruptSeconds.getOrDefault(key, 0) + 1 : 0);
-                if (bankruptSeconds.get(key) > BANKRUPT_SECONDS_MAX) {
-                    findings.accept(Finding.LEFT_BANKRUPT, "market " + market + " does not liquidate " + wallet);
-                }
-            }
+    /** Tries to move all that an account can spare into an isolated position, where its stale positions cannot reach it. */
+    void isolateAll(final long account, final int market) {
+        final long amount = venue.wallet(account).withdrawable();
+        final RejectReason reason = venue.run(account, it -> venue.perpetuals.adjustMargin(it, market, amount));
+        final boolean isNeeded = venue.position(account, market).stream()
+            .anyMatch(it -> it.isolatedEquity() <= it.needs().positionMargin());
+        if (reason == null && !isNeeded) {
+            checkStalePositions(account);
+        }
+    }
+
+    /** Money has left the wallet of an account. Nobody knows how much of their value its stale positions will need. */
+    private void checkStalePositions(final long account) {
+        final WalletView wallet = venue.wallet(account);
+        final long staleValue = wallet.positions().stream()
+            .filter(it -> !it.isIsolated() && venue.market(it.instrumentId()).isStale())
+            .mapToLong(it -> Math.abs(it.lots()) * it.markTicks()).sum();
+        final long maintenance = wallet.positions().stream().filter(it -> !it.isIsolated())
+            .mapToLong(it -> it.needs().maintenance()).sum();
+        if (wallet.equity() < Math.max(staleValue, maintenance)) {
+            findings.accept(Finding.STALE_MARGIN_LEFT, "money has left " + wallet);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.bourse.simulator.market;
 
+import io.bourse.derivatives.WalletView;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.Order;
@@ -11,9 +12,11 @@ import io.bourse.engine.Pricing;
 import io.bourse.engine.Quote;
 import io.bourse.engine.SelfTradePrevention;
 import io.bourse.engine.TimeInForce;
+import io.bourse.engine.OrderListType;
 import io.bourse.simulator.host.Scheduler;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** A maker who quotes around the true price, leveraged traders, and a group that trades with itself at any price. */
@@ -46,8 +49,8 @@ final class Crowd {
         quote.askPriceTicks = Math.round(trueTicks * (1 + spread));
         quote.bidQuantityLots = depthLots;
         quote.askQuantityLots = depthLots;
-        venue.run(Venue.MAKER, it -> venue.engine.resetProtection(it, 1, 0, 0, 0));
-        venue.run(Venue.MAKER, it -> venue.engine.massQuote(it, request));
+        venue.require(Venue.MAKER, it -> venue.engine.resetProtection(it, 1, Venue.SECOND_NS, 0, 0));
+        venue.require(Venue.MAKER, it -> venue.engine.massQuote(it, request));
     }
 
     void trade(final int market, final long trueTicks) {
@@ -55,8 +58,7 @@ final class Crowd {
         final long lots = venue.lots(account, market);
         if (lots == 0) {
             final long wantedLots = fund(account, market, trueTicks);
-            venue.order(account, Venue.request(market, wantedLots, scheduler.chance(0.5) ? 0 : trueTicks +
-                Long.signum(wantedLots) * trueTicks / 800));
+            enter(account, market, wantedLots, trueTicks);
         } else if (scheduler.chance(0.15)) {
             venue.order(account, exit(market, lots, trueTicks));
         } else if (scheduler.chance(0.3)) {
@@ -64,6 +66,61 @@ final class Crowd {
         } else {
             audit.tryProtection(account, market);
         }
+    }
+
+    /** A newcomer takes over the whole position of somebody who has won. */
+    void welcome(final int market, final long trueTicks) {
+        final long newcomer = scheduler.pick(Venue.NEWCOMERS);
+        final Optional<WalletView> winner = venue.customers().stream().filter(wallet -> wallet.accountId() != Venue.MAKER &&
+            wallet.positions().stream().anyMatch(it -> it.instrumentId() == market &&
+                it.lots() * trueTicks - it.cost() > Math.abs(it.cost()) / 10)).findFirst();
+        if (winner.isPresent() && venue.lots(newcomer, market) == 0) {
+            final long lots = venue.lots(winner.get().accountId(), market);
+            final OrderRequest leaving = Venue.request(market, -lots, trueTicks);
+            leaving.flags = OrderFlags.REDUCE_ONLY;
+            venue.run(newcomer, it -> venue.perpetuals.setLeverage(it, market, 1));
+            venue.transfer(newcomer, 2 * Math.abs(lots) * trueTicks);
+            venue.cancelAll(newcomer, market);
+            venue.order(newcomer, Venue.request(market, lots, trueTicks));
+            venue.order(winner.get().accountId(), leaving);
+        }
+    }
+
+    /** A market order, a limit order that trades at once, or one that waits. Half of them have exits. */
+    private void enter(final long account, final int market, final long lots, final long trueTicks) {
+        final long offset = Long.signum(lots) * trueTicks / scheduler.pick(List.of(800, -200));
+        final OrderRequest entry = Venue.request(market, lots, scheduler.chance(0.5) ? 0 : trueTicks + offset);
+        final long distance = Long.signum(lots) * Math.round(trueTicks * random.nextDouble(0.01, 0.04));
+        final OrderRequest stop = attached(market, -lots, OrderType.STOP_LOSS, trueTicks - distance);
+        final OrderType targetType = scheduler.pick(List.of(OrderType.LIMIT_MAKER, OrderType.TAKE_PROFIT));
+        switch (random.nextInt(6)) {
+            case 0 -> venue.orderList(account, OrderListType.OTO, entry, stop);
+            case 1 -> venue.orderList(account, OrderListType.OTOCO, entry,
+                attached(market, -lots, targetType, trueTicks + distance), stop);
+            case 2 -> {
+                stop.flags ^= OrderFlags.REDUCE_ONLY | OrderFlags.CLOSE_POSITION | OrderFlags.ENDS_WITH_POSITION;
+                stop.quantityLots = 0;
+                venue.order(account, entry);
+                venue.order(account, stop);
+            }
+            default -> venue.order(account, entry);
+        }
+    }
+
+    private OrderRequest attached(final int market, final long lots, final OrderType type, final long ticks) {
+        final OrderRequest it = Venue.request(market, lots, ticks);
+        it.orderType = type.code();
+        it.flags = OrderFlags.REDUCE_ONLY;
+        if (type != OrderType.LIMIT_MAKER) {
+            it.stopPriceTicks = ticks;
+            it.priceTicks = 0;
+            it.flags |= trigger();
+        }
+        return it;
+    }
+
+    private int trigger() {
+        return scheduler.pick(List.of(0, OrderFlags.TRIGGER_ON_MARK, OrderFlags.TRIGGER_ON_MARK | OrderFlags.PRICE_PROTECT));
     }
 
     void collude(final int market, final long trueTicks) {
@@ -78,7 +135,10 @@ final class Crowd {
                 final long gift = (venue.surplus(account, market) + part * trueTicks / 42) / part;
                 cross(account, market, -Long.signum(lots) * part, Math.max(1, trueTicks - Long.signum(lots) * gift));
             }
-            case 4 -> audit.withdrawAll(account);
+            case 4 -> {
+                audit.isolateAll(account, market);
+                audit.withdrawAll(account);
+            }
             case 5 -> venue.cancelAll(account, market);
             case 6 -> change(account, market, trueTicks);
             default -> venue.order(account, anyOrder(market, trueTicks));
@@ -136,7 +196,7 @@ final class Crowd {
         if (type != OrderType.LIMIT) {
             it.stopPriceTicks = trueTicks - distance;
             it.priceTicks = type == OrderType.STOP_LOSS ? 0 : it.stopPriceTicks - distance / 10;
-            it.flags |= scheduler.pick(List.of(0, OrderFlags.TRIGGER_ON_MARK));
+            it.flags |= trigger();
         }
         return it;
     }

@@ -8,7 +8,13 @@ enum MarketFault {
     /** The maker, a trader or a member of the group offers to take liquidated lots. */
     BACKSTOP_OFFERED(false),
     /** The price gaps while the other market has no index. */
-    GAP_BESIDE_OUTAGE(true);
+    GAP_BESIDE_OUTAGE(true),
+    /** A large pair holds a position while the price gaps and the market has no index. */
+    GAP_IN_OUTAGE(true),
+    /** All sources report nonsense for a moment. */
+    NONSENSE(true),
+    /** An operator halts and opens the market every second. */
+    FLICKER(false);
 
     /** Whether it can move the index. */
     final boolean movesIndex;

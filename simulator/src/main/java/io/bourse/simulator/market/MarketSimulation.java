@@ -11,6 +11,8 @@ import io.bourse.simulator.loader.Run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -22,8 +24,8 @@ import java.util.stream.Stream;
 public final class MarketSimulation {
     static final String SUBJECT = "market";
     static final int FAULTS_OF_EXCHANGE = 10;
-    /** The fund gives way for up to ten minutes after a move. */
-    private static final int CALMING_SECONDS = 620;
+    /** The mark price has followed a move after this time. */
+    private static final int CALMING_SECONDS = 20;
     private static final int QUIET_STEP_SECONDS = 5;
     private static final Runnable NOTHING = () -> { };
 
@@ -34,6 +36,8 @@ public final class MarketSimulation {
     private final Outcomes outcomes;
     private final Audit audit;
     private final Crowd crowd;
+    private final Deadlines deadlines;
+    private final Set<Integer> flickering = new TreeSet<>();
     private final boolean isConstant;
     private final boolean hasOutsiders;
     private final long fund;
@@ -47,6 +51,7 @@ public final class MarketSimulation {
         outcomes = new Outcomes(venue, prices, scheduler.trace(), findings);
         audit = new Audit(venue, findings);
         crowd = new Crowd(scheduler, venue, audit);
+        deadlines = new Deadlines(venue, outcomes, prices, findings);
         isConstant = scheduler.chance(1.0 / 3);
         hasOutsiders = !isConstant || scheduler.chance(0.3);
         fund = scheduler.pick(List.of(10_000L, 10_000_000L, 1_000_000_000L));
@@ -75,8 +80,11 @@ public final class MarketSimulation {
     /** Returns the number of faults that it has injected. */
     int run(final int faultCount) {
         venue.open(outcomes, fund);
-        stayQuiet(2 * CALMING_SECONDS);
-        prices.getFirst().move(scheduler.pick(List.of(-0.25, -0.12, 0.2)));
+        if (!isConstant) {
+            prices.getFirst().spread(scheduler.random());
+        }
+        stayQuiet(CALMING_SECONDS);
+        prices.getFirst().move(scheduler.pick(List.of(-0.25, -0.05, 0.2)));
         stayQuiet(CALMING_SECONDS);
         if (scheduler.chance(0.5)) {
             Venue.MARKETS.forEach(this::offerBackstop);
@@ -107,6 +115,20 @@ public final class MarketSimulation {
             case GAP_BESIDE_OUTAGE -> {
                 endAfter(12, () -> price.move(-0.2));
                 yield during(it -> prices.getLast().workingSources = it, 0, Venue.SOURCES);
+            }
+            case GAP_IN_OUTAGE -> {
+                crowd.actOnTip(market, price.ticks);
+                endAfter(12, () -> price.move(scheduler.pick(List.of(-0.4, -0.2, 0.3))));
+                yield during(it -> price.workingSources = it, 0, Venue.SOURCES);
+            }
+            case NONSENSE -> {
+                // Several such moments in a row would be a price that lasts.
+                price.nonsenseSeconds = price.honestSeconds > 2 * CALMING_SECONDS ? scheduler.random().nextInt(1, 4) : 0;
+                yield NOTHING;
+            }
+            case FLICKER -> {
+                flickering.add(market);
+                yield () -> flickering.remove(market);
             }
             case WRONG_SOURCE, STOLEN_KEY -> {
                 price.isKeyStolen = kind == MarketFault.STOLEN_KEY;
@@ -197,16 +219,21 @@ public final class MarketSimulation {
             final List<Ending> due = endings.stream().filter(it -> it.timeNs <= venue.nowNs()).toList();
             endings.removeAll(due);
             due.forEach(it -> it.action.run());
+            flickering.stream().filter(venue::isOpen).forEach(market -> {
+                venue.setState(market, InstrumentState.HALT);
+                venue.setState(market, InstrumentState.TRADING);
+            });
             pass(1);
             for (final int market : Venue.MARKETS) {
                 final long trueTicks = prices.get(market - 1).ticks;
                 if (hasOutsiders) {
                     crowd.quote(market, trueTicks);
                     crowd.trade(market, trueTicks);
+                    crowd.welcome(market, trueTicks);
                 }
                 crowd.collude(market, trueTicks);
             }
-            audit.checkBankrupts();
+            deadlines.check();
             if (isConstant) {
                 audit.checkFunds(prices);
             }
@@ -214,12 +241,7 @@ public final class MarketSimulation {
     }
 
     private void pass(final int seconds) {
-        for (final int market : Venue.MARKETS) {
-            prices.get(market - 1).feed(venue, market);
-            if (!venue.isOpen(market) && venue.market(market).openInterestLots() > 0) {
-                outcomes.closedNs[market] = venue.nowNs();
-            }
-        }
+        Venue.MARKETS.forEach(market -> prices.get(market - 1).feed(venue, market));
         venue.pass(seconds);
     }
 }

@@ -1,8 +1,10 @@
 package io.bourse.simulator.market;
 
+import io.bourse.derivatives.MarketView;
 import io.bourse.derivatives.PerpetualListener;
 import io.bourse.derivatives.PositionChange;
 import io.bourse.derivatives.Terms;
+import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Account;
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.CommandHeader;
@@ -18,7 +20,10 @@ import io.bourse.simulator.host.Trace;
 
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -35,13 +40,27 @@ final class Outcomes implements EngineListener, PerpetualListener {
     /** The initial margin may lack a hundredth and the trading fee. */
     private static final double MARGIN_MIN = 0.979;
     private static final long NOTICE_NS = 5 * Venue.SECOND_NS;
+    /** A market that opens again within this time has no reopening. */
+    private static final long NOTICE_GAP_NS = 72 * Venue.SECOND_NS;
+    private static final long REOPENING_NS = 12 * Venue.SECOND_NS;
+    /** What a resting market stop may give away in each second, at the widest price range. */
+    private static final double STOP_STEP = 0.05 / 20;
     private static final Set<CloseReason> CHOSEN_ENDS = EnumSet.of(CloseReason.REQUESTED, CloseReason.CANCEL_ALL,
         CloseReason.REPLACED, CloseReason.AMENDED, CloseReason.EXPIRY_TIME, CloseReason.IMMEDIATE_OR_CANCEL,
-        CloseReason.FILL_OR_KILL, CloseReason.SELF_TRADE_PREVENTION, CloseReason.DELISTED);
+        CloseReason.FILL_OR_KILL, CloseReason.SELF_TRADE_PREVENTION, CloseReason.DELISTED, CloseReason.ORDER_LIST);
 
     RejectReason lastRejection;
-    /** By market, when makers were last unable to quote. */
-    final long[] closedNs = new long[Venue.MARKETS.size() + 1];
+    /** By market: when it has last opened, when it has done so with a reopening, and when it has last had a trade. */
+    private final long[] openedNs = new long[Venue.MARKETS.size() + 1];
+    private final long[] noticeNs = new long[Venue.MARKETS.size() + 1];
+    private final long[] tradedNs = new long[Venue.MARKETS.size() + 1];
+    private final boolean[] isStale = new boolean[Venue.MARKETS.size() + 1];
+    /** When each market stop of a trader was triggered, and when each account has last had a fill. */
+    private final Map<Long, Long> triggeredNs = new HashMap<>();
+    private final Map<Long, Long> filledNs = new HashMap<>();
+    /** By market, the accounts that have had negative equity since its last reopening. */
+    private final Map<Integer, Set<Long>> bankrupts = new HashMap<>();
+    private final Losses losses;
 
     private boolean isOwnTrade;
     /** What the last entry has paid a customer from a fund, and the lots that the last liquidated position has left. */
@@ -57,6 +76,55 @@ final class Outcomes implements EngineListener, PerpetualListener {
         this.prices = prices;
         this.trace = trace;
         this.findings = findings;
+        losses = new Losses(venue);
+    }
+
+    void onOpened(final int market) {
+        if (venue.nowNs() - openedNs[market] > NOTICE_GAP_NS && venue.market(market).openInterestLots() > 0) {
+            noticeNs[market] = venue.nowNs();
+            bankrupts.put(market, new HashSet<>());
+            noteBankrupts(market);
+        }
+        openedNs[market] = venue.nowNs();
+    }
+
+    void onRestored() {
+        triggeredNs.clear();
+        losses.onRestored();
+    }
+
+    boolean isMarketStop(final Order order) {
+        return triggeredNs.containsKey(order.orderId());
+    }
+
+    /** Whether a trade of the last seconds could hold back a stop with price protection. */
+    boolean hasRecentTrade(final int market) {
+        return venue.nowNs() - tradedNs[market] < 4 * Venue.SECOND_NS;
+    }
+
+    @Override
+    public void onMark(final MarketView market) {
+        final int id = market.instrumentId();
+        if (isStale[id] && venue.isOpen(id)) {
+            onOpened(id);
+        }
+        isStale[id] = market.isStale();
+        losses.onSecond();
+        if (venue.nowNs() - noticeNs[id] < NOTICE_NS) {
+            noteBankrupts(id);
+        }
+    }
+
+    private void noteBankrupts(final int market) {
+        venue.customers().stream().map(WalletView::accountId).filter(account -> venue.equity(account, market) < 0)
+            .forEach(bankrupts.get(market)::add);
+    }
+
+    @Override
+    public void onOrderTriggered(final Order order, final long lastTradePriceTicks) {
+        if (isProtectiveStop(order) && order.priceTicks() == 0 && Venue.TRADERS.contains(order.accountId())) {
+            triggeredNs.put(order.orderId(), venue.nowNs());
+        }
     }
 
     @Override
@@ -70,8 +138,32 @@ final class Outcomes implements EngineListener, PerpetualListener {
     public void onTrade(
         final Instrument market, final long id, final Order maker, final Order taker, final long price, final long lots,
         final long quote, final long makerFee, final long takerFee) {
-        trace.count("trade");
+        trace.count(maker.accountId() == Venue.MAKER ? "trade with the maker" : "trade");
         isOwnTrade = maker.accountId() == taker.accountId();
+        tradedNs[market.instrumentId()] = venue.nowNs();
+        if (isOwnTrade && (isProtectiveStop(maker) || isProtectiveStop(taker))) {
+            findings.accept(Finding.STOP_MET_ITS_OWNER, "account " + maker.accountId() + " has traded with its own stop");
+        }
+        if (isMarketStop(maker)) {
+            judgeRestingStop(maker, price);
+        }
+    }
+
+    private static boolean isProtectiveStop(final Order order) {
+        return order.stopPriceTicks() != 0 && OrderFlags.onlyReduces(order.flags());
+    }
+
+    private void judgeRestingStop(final Order stop, final long priceTicks) {
+        final int market = stop.instrumentId();
+        final long markTicks = venue.market(market).markTicks();
+        final long seconds = (venue.nowNs() - triggeredNs.get(stop.orderId())) / Venue.SECOND_NS;
+        final long lossTicks = stop.side() == Side.SELL ? markTicks - priceTicks : priceTicks - markTicks;
+        // An auction's trades come before the market is open. Stops of this second may trade before the stop has followed.
+        final boolean hasFollowed = venue.isOpen(market) && venue.nowNs() - openedNs[market] > REOPENING_NS && !venue.isTicking;
+        if (hasFollowed && lossTicks > STOP_STEP * (seconds + 1) * markTicks + 1) {
+            findings.accept(Finding.STOP_GAVE_AWAY, "a stop of account " + stop.accountId() + " has traded at " + priceTicks +
+                " after " + seconds + " s, with the mark at " + markTicks);
+        }
     }
 
     @Override
@@ -81,22 +173,30 @@ final class Outcomes implements EngineListener, PerpetualListener {
 
     @Override
     public void onOrderExpired(final Order order, final CloseReason reason) {
-        final boolean isProtectiveStop = order.stopPriceTicks() != 0 && OrderFlags.onlyReduces(order.flags());
-        if (!isProtectiveStop || CHOSEN_ENDS.contains(reason)) {
+        // An exit that waits for its entry ends with it.
+        final boolean isPendingExit = order.listId() != 0 && order.isPending();
+        if (!isProtectiveStop(order) || isPendingExit || CHOSEN_ENDS.contains(reason)) {
             return;
         }
         final int sign = order.side() == Side.SELL ? 1 : -1;
         final long exposedLots = sign * venue.lots(order.accountId(), order.instrumentId());
+        final boolean hasEntry = venue.orders(order.accountId(), order.instrumentId()).stream()
+            .anyMatch(it -> it.side() != order.side() && it.hasWorkingLimit() && !OrderFlags.onlyReduces(it.flags()));
+        final boolean wasUnopened = exposedLots == 0 && filledNs.getOrDefault(order.accountId(), 0L) < order.timestampNs();
+        if ((order.flags() & OrderFlags.ENDS_WITH_POSITION) != 0 && hasEntry && wasUnopened) {
+            findings.accept(Finding.ENTRY_UNPROTECTED, "a stop of account " + order.accountId() + " has ended with " + reason);
+        }
         final long lotsAhead = venue.orders(order.accountId(), order.instrumentId()).stream()
             .filter(it -> it.hasWorkingLimit() && it.side() == order.side() && sign * (order.priceTicks() - it.priceTicks()) >= 0)
             .mapToLong(Order::remainingLots).sum();
         final boolean isBankrupt = venue.equity(order.accountId(), order.instrumentId()) < 0;
         // The manual's bound: a stop that already rests far from the mark needs the margin for that price.
         final long loss = sign * order.remainingLots() * (venue.market(order.instrumentId()).markTicks() - order.priceTicks());
-        final long profit = venue.sum(order.accountId(), order.instrumentId(), it ->
-            Math.max(0, it.lots() * it.markTicks() - it.cost()));
+        final long doubtful = venue.sum(order.accountId(), order.instrumentId(), it ->
+            Math.max(0, it.lots() * it.markTicks() - it.cost()) +
+            (venue.market(it.instrumentId()).isStale() ? Math.abs(it.lots()) * it.markTicks() : 0));
         final boolean hasLostItsMargin = reason == CloseReason.INSUFFICIENT_MARGIN && !order.isWaitingStop() &&
-            loss > venue.surplus(order.accountId(), order.instrumentId()) - profit;
+            loss > venue.surplus(order.accountId(), order.instrumentId()) - doubtful;
         if (exposedLots > lotsAhead && !isBankrupt && !hasLostItsMargin) {
             findings.accept(Finding.STOP_VANISHED, "a stop of account " + order.accountId() + " at " + order.priceTicks() +
                 " has ended with " + reason + " in market " + order.instrumentId() + ", and leaves " +
@@ -113,6 +213,10 @@ final class Outcomes implements EngineListener, PerpetualListener {
         trace.onBytes(entry.getBytes(StandardCharsets.US_ASCII));
         if (it.cause == PositionChange.Cause.TAKEOVER) {
             lotsLeft = it.lots;
+        }
+        if (it.filledLots != 0) {
+            filledNs.put(it.accountId, venue.nowNs());
+            losses.judge(it).ifPresent(finding -> findings.accept(finding, entry));
         }
         if (it.accountId != venue.perpetuals.views().clearingAccountId()) {
             judge(it).forEach(finding -> findings.accept(finding, entry));
@@ -183,10 +287,12 @@ final class Outcomes implements EngineListener, PerpetualListener {
         if (loss > 0 && notionalLeft + it.markTicks < floor) {
             found.add(Finding.CLOSED_TOO_MUCH);
         }
-        if (venue.nowNs() - closedNs[it.instrumentId] < NOTICE_NS) {
+        // A bankrupt gets no notice if others must pay for it.
+        if (venue.nowNs() - noticeNs[it.instrumentId] < NOTICE_NS && !bankrupts.get(it.instrumentId).contains(it.accountId)) {
             found.add(Finding.LIQUIDATED_WITHOUT_NOTICE);
         }
-        if (it.instrumentId == STEADY_MARKET && it.orderId == 0 && -loss > STEADY_LOSS_MAX * value) {
+        if (it.instrumentId == STEADY_MARKET && it.cause == PositionChange.Cause.TAKEOVER &&
+            -loss > STEADY_LOSS_MAX * value) {
             found.add(Finding.LOSS_IN_OTHER_MARKET);
         }
     }

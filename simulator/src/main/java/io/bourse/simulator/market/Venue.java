@@ -11,12 +11,14 @@ import io.bourse.engine.EngineLimits;
 import io.bourse.engine.InstrumentDefinition;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Order;
+import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderType;
 import io.bourse.engine.RejectReason;
 import io.bourse.engine.RuleLevel;
 import io.bourse.engine.TimeInForce;
 import io.bourse.engine.book.Side;
+import io.bourse.engine.OrderListType;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.wire.PackedAscii;
 
@@ -38,6 +40,8 @@ final class Venue {
     static final List<Long> TRADERS = List.of(2L, 3L, 4L, 5L, 6L, 7L);
     /** The last is a sub-account of the first. */
     static final List<Long> GROUP = List.of(8L, 9L, 10L, 11L);
+    /** They hold nothing until somebody wants to leave. */
+    static final List<Long> NEWCOMERS = List.of(12L, 13L);
     static final int SOURCES = 3;
     static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     static final long NOTIONAL_MAX = 1_000_000_000;
@@ -50,6 +54,8 @@ final class Venue {
 
     Engine engine;
     Perpetuals perpetuals;
+    /** Whether the work of a new second is running. */
+    boolean isTicking;
 
     private final CommandHeader header = new CommandHeader();
     private final Scheduler scheduler;
@@ -69,7 +75,7 @@ final class Venue {
         engine.gatewayLogon(header, 1);
         require(0, it -> engine.markets().defineAsset(it, 'B', 0, 0));
         require(0, it -> engine.markets().defineAsset(it, 'Q', 0, 0));
-        for (long account = MAKER; account <= GROUP.getLast(); account++) {
+        for (long account = MAKER; account <= NEWCOMERS.getLast(); account++) {
             final long master = account == GROUP.getLast() ? GROUP.getFirst() : 0;
             require(0, it -> engine.accounts().createAccount(it, 1, it.inSequence, master));
             require(account, it -> engine.accounts().deposit(it, QUOTE, 1L << 50, 1, 1));
@@ -103,7 +109,9 @@ final class Venue {
     void pass(final int seconds) {
         scheduler.runFor(seconds * SECOND_NS);
         header.timestampNs = nowNs();
+        isTicking = true;
         drain();
+        isTicking = false;
     }
 
     RejectReason transfer(final long account, final long amount) {
@@ -114,18 +122,30 @@ final class Venue {
         return run(account, it -> engine.newOrder(it, request));
     }
 
+    RejectReason orderList(final long account, final OrderListType type, final OrderRequest... orders) {
+        final OrderListRequest list = new OrderListRequest();
+        list.listType = type.code();
+        System.arraycopy(orders, 0, list.orders, 0, orders.length);
+        return run(account, it -> engine.newOrderList(it, list));
+    }
+
     void cancelAll(final long account, final int market) {
         run(account, it -> engine.cancelAll(it, market, Engine.ANY_SIDE, 0));
     }
 
     void setState(final int market, final InstrumentState state) {
+        final boolean wasOpen = isOpen(market);
         run(0, it -> engine.markets().setInstrumentState(it, market, state.code()));
+        if (!wasOpen && isOpen(market)) {
+            outcomes.onOpened(market);
+        }
     }
 
     /** As in the service, a restore by release 0.10 leaves the markets as they were. */
     void restore(final StoredState backup) {
         start();
         engine.load(backup);
+        outcomes.onRestored();
         header.inSequence = engine.lastInSequence(header.gatewayId);
         if (level != RuleLevel.V0_10) {
             run(0, it -> engine.accounts().compose(it, funds -> {
@@ -149,7 +169,7 @@ final class Venue {
     }
 
     List<WalletView> customers() {
-        return LongStream.rangeClosed(MAKER, GROUP.getLast()).mapToObj(this::wallet).toList();
+        return LongStream.rangeClosed(MAKER, NEWCOMERS.getLast()).mapToObj(this::wallet).toList();
     }
 
     Optional<WalletView.Holding> position(final long account, final int market) {
@@ -199,10 +219,10 @@ final class Venue {
         perpetuals = new Perpetuals(engine, outcomes);
     }
 
-    private void require(final long account, final Consumer<CommandHeader> command) {
+    void require(final long account, final Consumer<CommandHeader> command) {
         final RejectReason reason = run(account, command);
         if (reason != null) {
-            throw new IllegalStateException("the setup of the market was rejected with " + reason);
+            throw new IllegalStateException("a command that must pass was rejected with " + reason);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,21 +25,23 @@ final class MarketSimulationTest {
         assertEquals(Map.of(), findings(RuleLevel.newest(), Seeds.seed(), Integer.getInteger("market.exchanges", 60)));
     }
 
-    /** This also shows that every check can fail. */
     @Test
-    void shouldFindEveryPromiseBrokenByTheRulesOfRelease010() {
-        assertEquals(EnumSet.allOf(Finding.class), findings(RuleLevel.V0_10, 0, 150).keySet());
+    void shouldFindWhatTheRulesOfRelease011DoInATrueCrash() {
+        final Set<Finding> missed = EnumSet.of(Finding.MARK_LEFT_BEHIND, Finding.NEWCOMER_PAID, Finding.ENTRY_UNPROTECTED,
+            Finding.STOP_MET_ITS_OWNER, Finding.STOP_GAVE_AWAY, Finding.STOP_NOT_TRIGGERED, Finding.FUND_SOLD_CHEAPLY,
+            Finding.LIQUIDATION_LATE, Finding.LIQUIDATED_AT_FALSE_PRICE, Finding.STALE_MARGIN_LEFT);
+        missed.removeAll(findings(RuleLevel.V0_11, 0, 100).keySet());
+        assertEquals(Set.of(), missed);
     }
 
     @Test
     void shouldRepeatARunThatReachesEveryKindOfLiquidation() {
         final Simulator simulator = Simulator.load(Subject.MARKET, Map.of());
-        final Run run = simulator.run(1, 200, null);
-
+        final Run run = simulator.run(1, 400, null);
         assertEquals(List.of(), run.violations());
         assertTrue(run.counts().keySet().containsAll(List.of("forced LIQUIDATION", "forced TAKEOVER", "forced DELEVERAGING",
-            "backstop")));
-        assertEquals(run.traceHash(), simulator.run(1, 200, null).traceHash());
+            "backstop", "trade with the maker")));
+        assertEquals(run.traceHash(), simulator.run(1, 400, null).traceHash());
     }
 
     /** The first example of each finding. */
