@@ -298,6 +298,7 @@
       <field name="selfTradePrevention" id="11" type="SelfTradePrevention"/>
       <field name="strategyId" id="12" type="int64" sinceVersion="3"/>
       <field name="strategyType" id="13" type="int64" sinceVersion="3"/>
+      <field name="flags" id="30" type="uint8" sinceVersion="6" description="As in NewOrder. The exits of a perpetual must be reduce-only"/>
     </group>
   </sbe:message>
 

@@ -51,9 +51,9 @@ export const closingOrder = (position) => ({ market: position.market, side: clos
 export const exitOrder = (position, type, price) => ({ market: position.market, side: closingSide(position), type, stop_price: price,
   close_position: true, ends_with_position: true, trigger_on_mark: true });
 
-/** @type {(orders: Row[], position: Row, type: string) => Row | undefined} */
-export const exitOf = (orders, position, type) => orders.find((order) => order.market === position.market && order.close_position &&
-  order.order_type === type && order.side === closingSide(position));
+/** @type {(orders: Row[], position: Row, type: string) => Row[]} The exits of an entry that has not traded belong to no position yet. */
+export const exitsOfPosition = (orders, position, type) => orders.filter((order) => order.market === position.market &&
+  order.order_type === type && order.side === closingSide(position) && (order.close_position || order.order_list_id && !order.is_pending));
 
 /** @type {(quantity: number, step: string) => string} Rounds down to a multiple of the step. */
 export function onStep(quantity, step) {

@@ -191,8 +191,8 @@ function checked(ticket, field, decimals, step) {
 
 /**
  * Builds the linked orders. Returns `{exits, listType}`, or an error as `orderOf` does. Exit orders close the position, and two
- * of them form an OCO pair. For an OCO ticket the linked order is the stop. The exits of a perpetual are not linked, and must not
- * have been reached by its `mark` price.
+ * of them form an OCO pair. For an OCO ticket the linked order is the stop. The exits of a perpetual watch its `mark` price, and
+ * must not have been reached by it.
  */
 export function exitsOf(ticket, market, mark = '') {
   const units = unitsOf(market);
@@ -229,10 +229,14 @@ export function exitsOf(ticket, market, mark = '') {
     }
     const quantity = shortText(parse(ticket.quantity, units.quantityDecimals), units.quantityDecimals);
     const common = { side: isBuy ? 'SELL' : 'BUY', quantity };
-    exits.push(field === 'loss' ? { ...common, type: 'STOP_LOSS', stop_price: price.text }
-      : { ...common, type: fields.length === 2 ? 'LIMIT_MAKER' : 'LIMIT', price: price.text });
+    if (isPerpetual(ticket.market)) {
+      exits.push({ ...common, type: field === 'loss' ? 'STOP_LOSS' : 'TAKE_PROFIT', stop_price: price.text, reduce_only: true, trigger_on_mark: true });
+    } else {
+      exits.push(field === 'loss' ? { ...common, type: 'STOP_LOSS', stop_price: price.text }
+        : { ...common, type: fields.length === 2 ? 'LIMIT_MAKER' : 'LIMIT', price: price.text });
+    }
   }
-  return { exits: isPerpetual(ticket.market) ? [] : exits, listType: exits.length === 2 ? 'OTOCO' : 'OTO' };
+  return { exits, listType: exits.length === 2 ? 'OTOCO' : 'OTO' };
 }
 
 /**

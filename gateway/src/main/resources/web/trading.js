@@ -379,7 +379,6 @@ export async function submit(isConfirmed = false) {
       notify(listType === 'OCO' ? t.placedPair(id) : t.withExits(id), 'good', id);
     } else {
       tellPlaced({ ...order, ...answer }, market);
-      await futuresOf(ticket)?.protect(ticket);
     }
   } catch (error) {
     onSubmitFailed(error, ticket);

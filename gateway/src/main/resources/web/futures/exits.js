@@ -4,10 +4,9 @@ import { api } from '../api.js';
 import { numberField, review } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
-import { exitOf, exitOrder, onStep, quoteOf } from '../margin.js';
-import { changed, state } from '../state.js';
-import { errorText, t } from '../texts.js';
-import { hasExits } from '../ticket.js';
+import { exitOrder, exitsOfPosition, onStep, quoteOf } from '../margin.js';
+import { state } from '../state.js';
+import { t } from '../texts.js';
 import { cancelQuietly } from '../trading.js';
 import { marketOf, positionOf, priceText } from './data.js';
 import { ask, button, draft } from './forms.js';
@@ -19,38 +18,28 @@ import { isStopTooLate, priceForReturn, profitAt, returnAt } from './risk.js';
 export const EXITS = [{ type: 'TAKE_PROFIT', label: t.exitProfit, returns: [10, 25, 50, 100] },
   { type: 'STOP_LOSS', label: t.exitLoss, returns: [-5, -10, -25, -50] }];
 
+/** @type {(position: Row, type: string) => string[]} Each entry can have exits of its own. */
+export const exitPrices = (position, type) => exitsOfPosition(state.own.orders, position, type).map((order) => order.stop_price);
+
 /** @type {(position: Row, type: string) => string} */
-export const exitPrice = (position, type) => exitOf(state.own.orders, position, type)?.stop_price ?? '';
+const exitPrice = (position, type) => exitPrices(position, type)[0] ?? '';
 
 /** @type {(position: Row, stop: string) => string[]} */
 export const stopWarnings = (position, stop) => (isStopTooLate(position.position_quantity > 0, Number(stop), Number(position.liquidation_price))
   ? [t.stopTooLate(priceText(position, position.liquidation_price))] : []);
 
-/** @type {(position: Row, type: string, price: string) => Promise<void>} An empty price removes the exit. */
+/** @type {(position: Row, type: string, price: string) => Promise<void>} One exit for the whole position replaces all others. */
 async function setExit(position, type, price) {
-  const old = exitOf(state.own.orders, position, type);
-  if (price === (old?.stop_price ?? '')) {
+  const old = exitsOfPosition(state.own.orders, position, type);
+  if (price === exitPrice(position, type)) {
     return;
   }
   // The new order comes first, so that a rejection leaves the position protected.
   if (price) {
     await api.createOrder(exitOrder(position, type, price));
   }
-  if (old) {
-    await cancelQuietly(old.order_id);
-  }
-}
-
-/** Sends the exits of a ticket after its order. The exchange takes them for an open position, or for a resting entry. @param {Row} ticket */
-export async function protect(ticket) {
-  const position = { market: ticket.market, position_quantity: ticket.side === 'BUY' ? '1' : '-1' };
-  const wanted = hasExits(ticket) ? [['STOP_LOSS', ticket.loss], ['TAKE_PROFIT', ticket.profit]] : [];
-  try {
-    for (const [type, price] of wanted.filter(([, each]) => each)) {
-      await setExit(position, type, price);
-    }
-  } catch (error) {
-    changed({ dialog: { title: t.exits, body: () => review([], [t.notProtected, errorText(error)]) } });
+  for (const order of old) {
+    await cancelQuietly(order.order_id);
   }
 }
 

@@ -11,7 +11,7 @@ import { t } from '../texts.js';
 import { emptyTicket } from '../ticket.js';
 import { act, edit } from '../trading.js';
 import { account, isPaused, ledger, marketOf, openPositions, priceText } from './data.js';
-import { askExits, exitPrice, EXITS, stopWarnings } from './exits.js';
+import { askExits, exitPrices, EXITS, stopWarnings } from './exits.js';
 import { askMargin, askTransfer, button } from './forms.js';
 import { marginRatio, returnAt } from './risk.js';
 
@@ -73,7 +73,7 @@ export function positionTable() {
   const rows = openPositions().filter(marketOf);
   const price = (/** @type {string} */ name) => (/** @type {Row} */ row) => priceText(row, row[name]);
   const warnings = [...isPaused() ? [t.positionsPaused] : [], ...forcedFill(),
-    ...rows.flatMap((row) => stopWarnings(row, exitPrice(row, 'STOP_LOSS')).map((text) => `${row.market}: ${text}`))];
+    ...rows.flatMap((row) => exitPrices(row, 'STOP_LOSS').flatMap((stop) => stopWarnings(row, stop)).map((text) => `${row.market}: ${text}`))];
   return [warnings.map((text) => html`<p class="warning">${text}</p>`),
     table({ rows, key: (row) => row.market, empty: t.noPositions, columns: [
       [t.market, (row) => html`<a href=${`#${row.market}`}>${marketName(marketOf(row))}</a><br>${
@@ -86,7 +86,8 @@ export function positionTable() {
         html`${balance(row.unrealised_profit, quoteOf(row))}<br>${number(returnAt(row, Number(row.mark_price)), 2)} %`), 'right'],
       [t.margin, (row) => html`${MODES[row.margin_mode]} ${row.leverage}×<br>${row.margin_mode === 'CROSS' ? nothing
         : button(number(row.isolated_balance, 2), () => askMargin(row, quoteOf(row)), t.margin)}`],
-      ['TP / SL', (row) => button(EXITS.map(({ type }) => number(exitPrice(row, type) || null)).join(' / '), () => askExits(row), t.exits)],
+      ['TP / SL', (row) => button(EXITS.map(({ type }) => exitPrices(row, type).map((each) => number(each)).join('; ') || '–').join(' / '),
+        () => askExits(row), t.exits)],
       [t.actions, (row) => [button(t.reduce, () => reduce(row)), button(t.closePosition, () => close(row))], 'buttons']] })];
 }
 

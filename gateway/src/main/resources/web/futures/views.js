@@ -16,7 +16,6 @@ import { MODES } from './positions.js';
 import { isStopTooLate, liquidationAfter } from './risk.js';
 
 export { account, follow, onConnected, onReport, openPositions } from './data.js';
-export { protect } from './exits.js';
 export { incomeTable, positionTable, walletTable } from './positions.js';
 
 /** @typedef {import('../margin.js').Row} Row */

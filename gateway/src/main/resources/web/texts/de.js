@@ -231,7 +231,6 @@ export const texts = {
   income: 'Gewinn und Funding', noIncome: 'Sie haben noch keinen Trade und keine Funding-Zahlung.', byValue: (asset) => `Größe in ${asset} eingeben`,
   marginRatioHint: 'Das ist die Erhaltungsmargin, geteilt durch das Eigenkapital. Bei 100 % beginnt die Liquidation.',
   stopTooLate: (price) => `Dieser Stop schützt Sie nicht, weil die Liquidation schon bei etwa ${price} beginnt.`,
-  notProtected: 'Ihre Order wurde gesendet, aber ihr Stop oder Take-Profit wurde nicht bestätigt. Prüfen Sie beide unter Positionen.',
   whyLiquidated: 'Sie wurden liquidiert, weil Ihr Eigenkapital unter die Erhaltungsmargin fiel.',
   whyDeleveraged: 'Ihre Position wurde verkleinert, weil sonst niemand eine liquidierte Position der Gegenseite übernehmen konnte.',
   forcedFill: (mark, quantity, price, fee) => `Der Markpreis war ${mark}. Der letzte Schritt schloss ${quantity} zu ${price}, mit einer Gebühr von ${fee}.`,

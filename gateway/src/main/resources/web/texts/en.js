@@ -215,7 +215,6 @@ export const texts = {
   income: 'Profit and funding', noIncome: 'You have no trade or funding payment yet.', byValue: (asset) => `Enter a size in ${asset}`,
   marginRatioHint: 'This is the maintenance margin divided by the equity. Liquidation begins at 100 %.',
   stopTooLate: (price) => `This stop does not protect you, because liquidation begins earlier, at about ${price}.`,
-  notProtected: 'Your order was sent, but its stop or take profit was not confirmed. Check them under Positions.',
   whyLiquidated: 'You were liquidated because your equity fell below the maintenance margin.',
   whyDeleveraged: 'Your position was reduced because nobody else could take over a liquidated position on the other side.',
   forcedFill: (mark, quantity, price, fee) => `The mark price was ${mark}. The last step closed ${quantity} at ${price}, with a fee of ${fee}.`,

@@ -191,7 +191,7 @@ export const texts = {
   inFutures: '合约资产', walletBalance: '余额', ofItIsolated: '其中逐仓', unrealisedProfit: '未实现盈亏',
   long: '做多', short: '做空', reduce: '减仓', maximum: '最大', marginRatio: '保证金比率', expectedProfit: '预计盈亏（不含手续费）', income: '盈亏与资金费用',
   noIncome: '暂无成交或资金费用记录。', byValue: (asset) => `按 ${asset} 输入数量`, marginRatioHint: '即维持保证金除以权益。达到 100 % 时开始强平。',
-  stopTooLate: (price) => `此止损无法保护您，因为强平会先在约 ${price} 开始。`, notProtected: '订单已发送，但止损或止盈未得到确认。请在持仓中检查。',
+  stopTooLate: (price) => `此止损无法保护您，因为强平会先在约 ${price} 开始。`,
   whyLiquidated: '您的权益低于维持保证金，因此被强平。', whyDeleveraged: '由于无人能接管对手方被强平的仓位，您的仓位已被减少。',
   forcedFill: (mark, quantity, price, fee) => `当时标记价格为 ${mark}。最后一步以 ${price} 平仓 ${quantity}，手续费为 ${fee}。`,
   incomeCauses: { TRADE: '成交', FUNDING: '资金费用', LIQUIDATION: '强平', TAKEOVER: '强平', DELEVERAGING: '自动减仓', SETTLEMENT: '下架结算', INSURANCE: '保险基金' },

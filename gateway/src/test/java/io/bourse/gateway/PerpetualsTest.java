@@ -3,6 +3,7 @@ package io.bourse.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.trading.Query;
+import io.bourse.engine.OrderFlags;
 import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.FuturesStream;
 import io.bourse.gateway.testing.PolledClient;
@@ -11,6 +12,11 @@ import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.users.Users;
 import io.bourse.persistence.query.Consistency;
+import io.bourse.trading.NewOrderListEncoder;
+import io.bourse.trading.OrderListType;
+import io.bourse.trading.OrderType;
+import io.bourse.trading.Side;
+import io.bourse.trading.TimeInForce;
 import io.bourse.trading.BookBeginDecoder;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.BookOrderDecoder;
@@ -26,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -279,19 +287,62 @@ final class PerpetualsTest {
         }) {
             polled.awaitAnswers();
             for (int i = 0; i < 201; i++) {
-                polled.client.changeMargin().instrumentId(MARKETS.get()).action(MarginAction.TRANSFER).value(1);
+                polled.client.changeMargin().instrumentId(MARKETS.get()).action(MarginAction.TRANSFER).value(-1);
                 polled.client.send();
             }
             polled.await(() -> refusals.contains(SessionCode.THROTTLED.value()));
         }
         try (FixClient fix = FixClient.withDictionary(gateway.fixPort(), user, folder)) {
-            fix.send("UM", "11=a 55=" + market + " 20103=TRANSFER 20104=1");
+            fix.send("UM", "11=a 55=" + market + " 20103=TRANSFER 20104=-1");
             assertTrue(fix.await("372=UM").getString(58).contains("200 transfers"));
             fix.send("UM", "11=b 55=" + market + " 20103=SET_LEVERAGE 20104=2");
             fix.await("11=b");
         }
-        post(user.at("http://127.0.0.1:" + gateway.port()), "futures/transfer?asset=Q&amount=1&idempotency_key=late")
-            .refused(429);
+        final RestClient same = user.at("http://127.0.0.1:" + gateway.port());
+        post(same, "futures/transfer?asset=Q&amount=-1&idempotency_key=late").refused(429);
+        ok(post(same, "futures/transfer?asset=Q&amount=1&idempotency_key=top-up"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REST", "binary", "FIX"})
+    void shouldProtectWhatAnEntryHasFilledWithItsExit(final String protocol, @TempDir final Path folder) throws Exception {
+        switch (protocol) {
+            case "REST" -> ok(user.post("/api/v1/order/list", Map.of("market", market, "list_type", "OTO", "orders", List.of(
+                Map.of("side", "BUY", "price", "990", "quantity", "6"), Map.of("side", "SELL", "type", "STOP_LOSS",
+                    "stop_price", "970", "quantity", "6", "reduce_only", true, "trigger_on_mark", true)))));
+            case "binary" -> enterBinaryList();
+            default -> enterFixList(folder);
+        }
+        ok(order(maker, "side=SELL&price=990&quantity=4"));
+        ok(order(maker, "side=BUY&price=965&quantity=10"));
+        assertEquals("4", get(user, "futures/account").at("/positions/0/position_quantity").asText());
+
+        moveIndex(968);
+
+        assertEquals("900", values(get(user, "futures/account"), "wallet_balance"));
+        assertEquals(List.of("EXPIRED", "FILLED"),
+            fapi(user, "allOrders", "").findValuesAsText("status").stream().sorted().toList());
+    }
+
+    private void enterBinaryList() throws Exception {
+        try (PolledClient polled = new PolledClient(user, gateway.binaryPort())) {
+            polled.awaitAnswers();
+            final NewOrderListEncoder.OrdersEncoder orders =
+                polled.client.newOrderList().instrumentId(MARKETS.get()).listType(OrderListType.OTO).ordersCount(2);
+            orders.next().side(Side.BUY).orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC).price(990).quantity(6);
+            orders.next().side(Side.SELL).orderType(OrderType.STOP_LOSS).timeInForce(TimeInForce.GTC).stopPrice(970).quantity(6)
+                .flags((short) (OrderFlags.REDUCE_ONLY | OrderFlags.TRIGGER_ON_MARK));
+            polled.client.send();
+            polled.awaitAnswers();
+        }
+    }
+
+    private void enterFixList(final Path folder) throws Exception {
+        try (FixClient fix = FixClient.withDictionary(gateway.fixPort(), user, folder)) {
+            fix.send("E", "66=list 68=2 69=OTO 394=3 11=a 67=1 55=" + market + " 54=1 38=6 40=2 44=990 " +
+                "11=b 67=2 55=" + market + " 54=2 38=6 40=3 99=970 18=E 20101=Y");
+            fix.await("35=N 66=list 431=3");
+        }
     }
 
     @Test
@@ -331,7 +382,7 @@ final class PerpetualsTest {
             ok(order(user, "side=SELL&type=STOP_LOSS&stop_price=990&close_position=true&trigger_on_mark=true"));
             moveIndex(989);
             reader.await(() -> told.size() > 1);
-            assertEquals(List.of("snapshot", "10 at 940"), told);
+            assertEquals(List.of("snapshot", "10 at 989"), told);
         }
     }
 

@@ -161,12 +161,17 @@ final class CommandPublisher {
             .instrumentId(request.instrumentId())
             .listType(fitsType ? type : OrderListType.NULL_VAL)
             .cancelOnDisconnect(request.cancelOnDisconnect());
+        final boolean hasFlags = request.actingVersion() >= NewOrderListDecoder.OrdersDecoder.flagsSinceVersion();
+        int allFlags = 0;
         for (int i = 0; fitsType && from.hasNext(); i++) {
             final int offset = request.limit();
             listedOrder(from.next(), i == 0 ? newList.first() : i == 1 ? newList.second() : newList.third());
             labels(i, from.count(), LabelFields.LISTED_ORDER, request.buffer(), offset, request.actingVersion());
+            final int flags = hasFlags ? from.flags() : 0;
+            putLabel(i, from.count(), OrderFlag.SLOT, flags);
+            allFlags |= flags;
         }
-        return send(request.deadlineNs());
+        return sendFlagged(session, request.request(), allFlags, request.deadlineNs());
     }
 
     private void listedOrder(final NewOrderListDecoder.OrdersDecoder from, final ListedOrderEncoder to) {
@@ -242,11 +247,14 @@ final class CommandPublisher {
         final int index, final int count, final LabelFields fields, final DirectBuffer request, final int offset,
         final int version) {
         for (final OrderLabel label : LABELS) {
-            final long value = fields.get(request, offset, version, label);
-            if (value != 0) {
-                labelsOffset = labelsOffset == 0 ? LabelTail.append(buffer, BEGIN, count) : labelsOffset;
-                LabelTail.put(buffer, labelsOffset + index * LabelTail.LENGTH, label.ordinal(), value);
-            }
+            putLabel(index, count, label.ordinal(), fields.get(request, offset, version, label));
+        }
+    }
+
+    private void putLabel(final int index, final int count, final int slot, final long value) {
+        if (value != 0) {
+            labelsOffset = labelsOffset == 0 ? LabelTail.append(buffer, BEGIN, count) : labelsOffset;
+            LabelTail.put(buffer, labelsOffset + index * LabelTail.LENGTH, slot, value);
         }
     }
 
@@ -284,14 +292,12 @@ final class CommandPublisher {
     }
 
     private boolean sendOrder(final BinarySession session, final long request, final int flags, final long deadlineNs) {
-        if (flags == 0) {
-            return send(deadlineNs);
-        }
-        if (!catalogue.hasPerpetuals()) {
-            return reject(session, request);
-        }
-        LabelTail.put(buffer, labelsOffset == 0 ? LabelTail.append(buffer, BEGIN, 1) : labelsOffset, OrderFlag.SLOT, flags);
-        return send(deadlineNs);
+        putLabel(0, 1, OrderFlag.SLOT, flags);
+        return sendFlagged(session, request, flags, deadlineNs);
+    }
+
+    private boolean sendFlagged(final BinarySession session, final long request, final int flags, final long deadlineNs) {
+        return flags == 0 || catalogue.hasPerpetuals() ? send(deadlineNs) : reject(session, request);
     }
 
     /** Has a request rejected as malformed, because the leader may be one that would drop it or ignore one of its fields. */

@@ -120,9 +120,7 @@ final class FrameDecoder {
     private boolean isGroupComplete(final int templateId, final int offset, final int end) {
         final int entryLength = switch (templateId) {
             case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.QuotesDecoder.sbeBlockLength();
-            case NewOrderListDecoder.TEMPLATE_ID -> header.version() < 3
-                ? NewOrderListDecoder.OrdersDecoder.strategyIdEncodingOffset()
-                : NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
+            case NewOrderListDecoder.TEMPLATE_ID -> listedOrderLength(header.version());
             case NewOrderBatchDecoder.TEMPLATE_ID -> header.version() < 3
                 ? NewOrderBatchDecoder.OrdersDecoder.strategyIdEncodingOffset()
                 : NewOrderBatchDecoder.OrdersDecoder.flagsEncodingOffset() + lengthAfterDeadline(NewOrderDecoder.TEMPLATE_ID,
@@ -133,6 +131,14 @@ final class FrameDecoder {
         };
         return entryLength == 0 || RepeatingGroup.isComplete(message, offset, end, entryLength,
             templateId == MassQuoteDecoder.TEMPLATE_ID ? TradingClient.QUOTES_MAX : TradingClient.BATCH_MAX);
+    }
+
+    private static int listedOrderLength(final int version) {
+        if (version < NewOrderListDecoder.OrdersDecoder.strategyIdSinceVersion()) {
+            return NewOrderListDecoder.OrdersDecoder.strategyIdEncodingOffset();
+        }
+        return version < NewOrderListDecoder.OrdersDecoder.flagsSinceVersion() ?
+            NewOrderListDecoder.OrdersDecoder.flagsEncodingOffset() : NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
     }
 
     /** Minimum length of a block that a client may send; longer than any frame for templates that clients may not send. */

@@ -177,7 +177,8 @@ final class RequestAdapter {
         if (!session.gate().mayRequest(request.request(), request.sendTimeNs(), false)) {
             return;
         }
-        final long waitSeconds = request.actionRaw() == MarginAction.TRANSFER.value() ? transfers.take(session.accountId()) : 0;
+        final long waitSeconds = request.actionRaw() == MarginAction.TRANSFER.value() ?
+            transfers.take(session.accountId(), request.value() > 0) : 0;
         if (waitSeconds > 0) {
             session.gate().refuse(request.request(), SessionCode.THROTTLED, (int) TimeUnit.SECONDS.toMillis(waitSeconds));
         } else {

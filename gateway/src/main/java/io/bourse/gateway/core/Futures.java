@@ -152,7 +152,7 @@ public final class Futures implements ClusterEventListener {
 
     /** Moves money from spot to the futures wallet, or back if the amount is negative. It waits, and throws a rejection. */
     public Outcome transfer(final long accountId, final Asset asset, final long amount, final UUID id) {
-        transferLimit.onTransfer(accountId);
+        transferLimit.onTransfer(accountId, amount > 0);
         final Outcome outcome = cluster.perpetuals().change(accountId, new MarginChange(MarginAction.TRANSFER, asset.assetId(),
             amount, id)).join();
         if (outcome.code() == ResultCode.UNKNOWN_ASSET) {

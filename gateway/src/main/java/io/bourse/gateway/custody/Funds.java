@@ -69,7 +69,7 @@ public final class Funds {
     public Result.Balance transfer(final Principal caller, final Transfer transfer, final UUID toUserId) {
         return transfers.once(transfer, () -> {
             if (!isDemo) {
-                transferLimit.onTransfer(caller.accountId());
+                transferLimit.onTransfer(caller.accountId(), false);
             }
             final Command.Transfer command = new Command.Transfer(transfer.id(), caller.user().userId(), toUserId,
                 transfer.asset().assetId(), transfer.amount(), isDemo);

@@ -134,8 +134,8 @@ final class OrderPublisher {
     }
 
     /** Throws if the account has made too many transfers today. */
-    void countTransfer() {
-        transfers.onTransfer(accountId);
+    void countTransfer(final long amount) {
+        transfers.onTransfer(accountId, amount > 0);
     }
 
     boolean changeMargin(final Request request, final MarginChange change) {

@@ -523,7 +523,7 @@ final class Requests {
     private void changeMargin(final Message message) throws FieldNotFound {
         final MarginChange change = FuturesMessages.change(message, fields.instrument(message));
         if (change.action() == MarginAction.TRANSFER) {
-            publisher.countTransfer();
+            publisher.countTransfer(change.value());
         }
         onSent(publisher.changeMargin(remember(message, 0, null), change));
     }

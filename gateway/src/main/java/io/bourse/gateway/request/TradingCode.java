@@ -67,7 +67,7 @@ public enum TradingCode implements ErrorCode {
         "Price times quantity is below the market's minimum."),
     NOT_ALLOWED_IN_AUCTION(http(409), "An auction does not accept this type, time_in_force or pricing."),
     NOT_ALLOWED_ON_PERPETUAL(http(400).binance(-1106),
-        "A perpetual has no order lists, icebergs or orders by amount, and some rules of spot markets do not apply to it."),
+        "A perpetual has no icebergs or orders by amount, and some rules of spot markets do not apply to it."),
     NOT_AUTHORISED(http(403), "This account may not do that."),
     NOT_EXECUTED(http(409)),
     NOT_LOWER(http(409).binance(-2038)),

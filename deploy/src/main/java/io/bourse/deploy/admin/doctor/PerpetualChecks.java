@@ -18,6 +18,8 @@ final class PerpetualChecks {
     private static final int SAFE_SOURCES = 3;
     private static final int SAFE_TOLERANCE_BASIS_POINTS = 100;
     private static final int SAFE_RANGE_BASIS_POINTS = 300;
+    /** With fewer ticks in its price, the rounding of one tick approaches the maintenance margin. */
+    private static final int SAFE_PRICE_TICKS = 200;
 
     private final Report report;
 
@@ -47,7 +49,7 @@ final class PerpetualChecks {
                 checkIndex(perpetual);
                 checkLiquidation(perpetual);
                 markets.json().valueStream().filter(it -> it.path("symbol").equals(perpetual.path("symbol")))
-                    .forEach(this::checkRules);
+                    .forEach(it -> checkRules(it, perpetual.path("mark_price").asDouble()));
             }
         }
     }
@@ -80,7 +82,10 @@ final class PerpetualChecks {
         warnIf(market.path("fund_equity").asDouble() <= 0, market, "has an empty fund", "pay in what bourse stress shows");
     }
 
-    private void checkRules(final JsonNode market) {
+    private void checkRules(final JsonNode market, final double markPrice) {
+        warnIf(markPrice > 0 && markPrice < SAFE_PRICE_TICKS * market.path("tick_size").asDouble(), market,
+            "has a tick of more than 0.5 % of its price, at which traders can drain its fund",
+            "schedule its delisting, and list it again with a finer tick");
         warnIf(market.path("price_range_bps").asInt() < SAFE_RANGE_BASIS_POINTS, market,
             "keeps stops from a book that leads the index",
             "set price_range_bps to 500");
