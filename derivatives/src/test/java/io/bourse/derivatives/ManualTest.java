@@ -82,7 +82,10 @@ class ManualTest {
     }
 
     private static void assertSays(final String text) throws IOException {
-        assertTrue(Files.readString(Path.of("../docs/clients/perpetuals.md")).contains(text), text);
+        final Path folder = Path.of("../docs/clients");
+        final String pages =
+            Files.readString(folder.resolve("perpetuals.md")) + Files.readString(folder.resolve("liquidation.md"));
+        assertTrue(pages.contains(text), text);
     }
 
     private static String text(final long cents) {
