@@ -43,7 +43,7 @@ final class EngineSubjectsTest {
             VALUES, STATE),
         /** Orders and matching. They find accounts in the ledger, and reach balances only through a clearing. */
         ORDERS("""
-            Activations Amendments Capacity MarginChecks MassCancels Matcher OrderCommands OrderLifecycle OrderListCommands
+            Activations Amendments Capacity Exits MarginChecks MassCancels Matcher OrderCommands OrderLifecycle OrderListCommands
             OrderLists OrderValidator QuoteCommands QuoteSets RequestChecks RequestFingerprint SelfTrades TouchedBooks
             Trades TriggeredStops UnexpiredOrders""",
             VALUES, STATE, MONEY),

@@ -1,9 +1,9 @@
 package io.bourse.persistence.admin;
 
+import io.bourse.Figures;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.TestPostgres;
 import io.bourse.persistence.write.GeneratedOrders;
-import io.bourse.Figures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
