@@ -5,6 +5,7 @@ import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
+import io.bourse.engine.OrderListType;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderRules;
 import io.bourse.engine.OrderType;
@@ -12,7 +13,6 @@ import io.bourse.engine.Pricing;
 import io.bourse.engine.Quote;
 import io.bourse.engine.SelfTradePrevention;
 import io.bourse.engine.TimeInForce;
-import io.bourse.engine.OrderListType;
 import io.bourse.simulator.host.Scheduler;
 
 import java.util.List;

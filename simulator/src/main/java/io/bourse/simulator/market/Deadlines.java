@@ -2,12 +2,12 @@ package io.bourse.simulator.market;
 
 import io.bourse.derivatives.MarketView;
 import io.bourse.derivatives.WalletView;
+import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderRequest;
-import io.bourse.engine.RejectReason;
-import io.bourse.engine.InstrumentState;
 import io.bourse.engine.OrderType;
+import io.bourse.engine.RejectReason;
 import io.bourse.engine.book.Side;
 
 import java.util.HashMap;
@@ -69,8 +69,12 @@ final class Deadlines {
 
     /** A solvent trader tries to close a lot against the maker's quote at the true price. */
     private void checkClosing(final int market, final TruePrice price) {
+        final long markTicks = venue.market(market).markTicks();
         final boolean isTrading = venue.engine.instrument(market).state() == InstrumentState.TRADING;
-        for (final long account : isTrading && price.honestSeconds > 0 ? Venue.TRADERS : List.<Long>of()) {
+        // In a fast fall, a mark price that follows its sources can still be too far away for a market order.
+        final double range = venue.engine.instrument(market).priceRangeBasisPoints() / 10_000.0 - NEAR;
+        final boolean isOutrun = price.wasNear(markTicks) && Math.abs(price.ticks - markTicks) > range * markTicks;
+        for (final long account : isTrading && !isOutrun && price.honestSeconds > 0 ? Venue.TRADERS : List.<Long>of()) {
             final long lots = venue.lots(account, market);
             final boolean isSafe = Math.abs(lots) > 1 && venue.surplus(account, market) > 0;
             if (isSafe && hasQuote(market, lots > 0 ? Side.BUY : Side.SELL, price.ticks)) {

@@ -12,13 +12,13 @@ import io.bourse.engine.InstrumentDefinition;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderListRequest;
+import io.bourse.engine.OrderListType;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderType;
 import io.bourse.engine.RejectReason;
 import io.bourse.engine.RuleLevel;
 import io.bourse.engine.TimeInForce;
 import io.bourse.engine.book.Side;
-import io.bourse.engine.OrderListType;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.wire.PackedAscii;
 

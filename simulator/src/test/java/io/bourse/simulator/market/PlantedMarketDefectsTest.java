@@ -44,7 +44,7 @@ final class PlantedMarketDefectsTest {
             case FUND_DRAINED -> new Defect("derivatives/FillTrials", "return equity >= maintenance &&", "return true ||");
             case BEYOND_LEVERAGE -> new Defect("derivatives/FillTrials", "return isCovered ?", "return true ?");
             case BEYOND_CAP -> new Defect("derivatives/FillTrials", "!market.terms.allows(notional, position.leverage)", "false");
-            case LOSS_ABOVE_SLIPPAGE -> new Defect("derivatives/Market", "Math.max(discountTicks(), ", "Math.max(markTicks(), ");
+            case LOSS_ABOVE_SLIPPAGE -> new Defect("derivatives/ForcedFills", "LIQUIDATION_FEE_PPM)", "LIQUIDATION_FEE_PPM) * 5");
             case CLOSED_TOO_MUCH -> new Defect("derivatives/Liquidations", "position.excessLots(), paced", "heldLots, paced");
             case LIQUIDATED_WITHOUT_NOTICE -> new Defect("derivatives/Market", " && reopenedNs == 0", "");
             case PROTECTION_REFUSED -> new Defect("derivatives/Perpetuals", "&& !passesFreeze", "");
