@@ -9,9 +9,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -29,6 +34,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -125,6 +132,51 @@ abstract class BookingsCases {
         ok(decide(rows.get(2), Map.of("booking_outcome", "CREDITED", "credited_to", CUSTOMERS.get(1).userId())));
         assertEquals("BOOKING_CLOSED", credit(rows.get(2), 1).text("code"));
         assertEquals(20, balance(1));
+    }
+
+    /** The states are those of the last file. */
+    @ParameterizedTest
+    @CsvSource({"value-date-only.sta value-date-booked-later.xml, HELD", "value-date-booked-later.xml value-date-only.sta, HELD",
+        "recalls-with-charges.xml, HELD HELD OUTGOING OUTGOING", "credits-with-charges.xml, READY READY",
+        "collective-sum.sta collective-parts.xml, HELD HELD", "collective-parts.xml collective-sum.sta, HELD",
+        "two-currencies.xml, READY", "time-at-line-start.sta, READY", "parts-with-angles.sta, READY",
+        "amount-with-point.sta, READY", "back-valued.sta, READY READY READY"})
+    void shouldReadWhatBanksDeliverAndHoldWhatMayCountTwice(final String files, final String states) throws IOException {
+        JsonNode rows = null;
+        for (final String name : files.split(" ")) {
+            rows = ok(upload(sample(name))).json().path("bookings");
+        }
+        assertStates(states, rows);
+    }
+
+    @Test
+    void shouldHoldThePaymentsOfARecallWhosePartsDoNotAddUp() throws IOException {
+        final String file = new String(sample("recalls-with-charges.xml"), StandardCharsets.UTF_8);
+        assertStates("HELD HELD OUTGOING OUTGOING OUTGOING", read(file.replaceAll("<Chrgs>.*?</Chrgs>", "")));
+    }
+
+    @Test
+    void shouldFindNoGapAroundABackValuedLine() throws IOException {
+        ok(upload(sample("back-valued.sta")));
+        assertEquals(Map.of("OPENING_BALANCE", 100, "OPEN_BOOKINGS", 180), differences());
+        assertEquals("[]", ok(operator.get(path + "/bank-reconciliation")).json().findPath("statement_gaps").toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COBADEFFXXX/DE07370400440999999900, 400", "37040044/0999999900, 400", "DE07 3704 0044 0999 9999 00 EUR, 400",
+        "COBADEFFXXX/DE89370400440532013000, 200", "37040044/532013000, 200"})
+    void shouldKnowItsAccountInAnySpelling(final String account, final int status) throws IOException {
+        final String file = new String(sample("other-account-after-bic.sta"), StandardCharsets.UTF_8);
+        assertEquals(status, upload(file.replaceFirst(":25:.*", ":25:" + account), Map.of()).status());
+    }
+
+    @Test
+    void shouldReadAZipFileInItsDeclaredEncodingAndWithinTheLimit() throws IOException {
+        final JsonNode rows = ok(upload(zip(sample("latin-2.xml"), sample("two-currencies.xml")))).json().path("bookings");
+        assertStates("READY READY", rows);
+        assertTrue(rows.toString().contains("Łucja Żółć"), rows::toString);
+        assertTrue(upload(zip(new byte[5 << 20], new byte[5 << 20])).body().contains("unpacks to more than 8 MiB"));
+        assertTrue(upload(":61:261005C50,00NTRFNONREF\n:86:text", Map.of()).body().contains("MT940"));
     }
 
     @Test
@@ -277,6 +329,29 @@ abstract class BookingsCases {
         final Map<String, Object> body = new HashMap<>(options);
         body.put("file", Base64.getUrlEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
         return operator.post(path + "/bank-statement", body);
+    }
+
+    private Answer upload(final byte[] file) {
+        return operator.post(path + "/bank-statement", Map.of("file", Base64.getUrlEncoder().encodeToString(file)));
+    }
+
+    /** An invented statement in this test's currency, with the references of its customers. */
+    private byte[] sample(final String name) throws IOException {
+        final String first = references.getFirst();
+        return Files.readString(Path.of("src/test/resources/bank", name), StandardCharsets.ISO_8859_1).replace("EUR", asset)
+            .replace("@A@", first).replace("@B@", references.get(1)).replace("@A1@", first.substring(0, 5))
+            .replace("@A2@", first.substring(5)).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static byte[] zip(final byte[]... files) throws IOException {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (int i = 0; i < files.length; i++) {
+                zip.putNextEntry(new ZipEntry(i + ".xml"));
+                zip.write(files[i]);
+            }
+        }
+        return bytes.toByteArray();
     }
 
     private Answer decide(final JsonNode row, final Map<String, Object> decision) {

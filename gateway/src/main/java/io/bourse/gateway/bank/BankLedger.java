@@ -55,7 +55,25 @@ public record BankLedger(BankBook book, Long opening, LocalDate lastDay, List<Ga
             knownDay = lastDay;
         }
         gaps.removeIf(gap -> gap.amount == 0);
-        return new BankLedger(book(registry, asset), opening, lastDay, gaps);
+        return new BankLedger(book(registry, asset), opening, lastDay, withoutValueDates(gaps));
+    }
+
+    /** A booking that stands on its value date is too much on one day and missing on another. Such gaps add up to nothing. */
+    private static List<Gap> withoutValueDates(final List<Gap> all) {
+        final List<Gap> gaps = new ArrayList<>();
+        for (final Gap gap : all) {
+            gaps.add(gap);
+            final LocalDate earliest = gap.to.minusDays(StatementImport.NEARBY_DAYS);
+            long sum = 0;
+            for (int i = gaps.size() - 1; i >= 0 && !gaps.get(i).to.isBefore(earliest); i--) {
+                sum += gaps.get(i).amount;
+                if (sum == 0) {
+                    gaps.subList(i, gaps.size()).clear();
+                    break;
+                }
+            }
+        }
+        return gaps;
     }
 
     static BankBook book(final Registry registry, final Asset asset) {

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -26,6 +28,7 @@ final class CamtStatement {
     private final BankAccount account;
     private final Statement statement;
     private String firstAccount;
+    private boolean hasStatement;
 
     CamtStatement(final BankAccount account) {
         this.account = account;
@@ -54,7 +57,7 @@ final class CamtStatement {
         } catch (final XMLStreamException malformed) {
             throw new IllegalArgumentException("the XML is damaged: " + malformed.getMessage().replace('\n', ' '), malformed);
         }
-        if (firstAccount == null) {
+        if (!hasStatement) {
             throw new IllegalArgumentException("the XML has no statement of an account: export the format CAMT.053");
         }
         return statement;
@@ -63,24 +66,35 @@ final class CamtStatement {
     private void readStatement(final XMLStreamReader xml) throws XMLStreamException {
         entries.clear();
         balances.clear();
+        boolean isSkipping = false;
         for (xml.nextTag(); xml.isStartElement(); xml.nextTag()) {
             final XmlElement part = XmlElement.read(xml);
-            if ("Ntry".equals(part.name())) {
-                addEntry(part);
-            } else if ("Bal".equals(part.name())) {
-                balances.add(part);
-            } else if ("Acct".equals(part.name())) {
-                requireAccount(part);
+            if ("Acct".equals(part.name())) {
+                hasStatement = true;
+                isSkipping = statement.skips(part.text("Ccy"));
+            }
+            if (!isSkipping) {
+                take(part);
             }
         }
         addBalances();
+    }
+
+    private void take(final XmlElement part) {
+        if ("Ntry".equals(part.name())) {
+            addEntry(part);
+        } else if ("Bal".equals(part.name())) {
+            balances.add(part);
+        } else if ("Acct".equals(part.name())) {
+            requireAccount(part);
+        }
     }
 
     private void requireAccount(final XmlElement element) {
         final String number = element.text("Id/IBAN", "Id/Othr/Id");
         firstAccount = Objects.requireNonNullElse(firstAccount, number);
         account.require(element.line(), number, firstAccount);
-        element.all("Ccy").forEach(currency -> statement.units(currency.line(), BigDecimal.ZERO, currency.value()));
+
     }
 
     /** A page of a longer statement has an interim balance in place of its opening or closing one. */
@@ -102,7 +116,10 @@ final class CamtStatement {
         return balance.text("Tp/CdOrPrtry/Cd");
     }
 
-    /** A batch becomes its payments if they add up to it. Otherwise it belongs to none of the customers whom they name. */
+    /**
+     * A batch becomes its payments if they add up to it, with or without their charges. Otherwise a credit stays one booking,
+     * which belongs to no one. The parts of a debit always count singly, because each may take a payment back.
+     */
     private void addEntry(final XmlElement entry) {
         final long amount = amount(entry);
         final List<XmlElement> parts = entry.all("NtryDtls/TxDtls");
@@ -112,14 +129,37 @@ final class CamtStatement {
             add(entry, part, amount, (text(part) + " " + entry.text("AddtlNtryInf")).strip(), "");
             return;
         }
-        final List<Long> amounts = parts.stream().map(part -> partAmount(entry, part)).toList();
-        if (amounts.contains(0L) || amounts.stream().mapToLong(Long::longValue).sum() != amount) {
-            add(entry, entry, amount, "A batch of payments whose amounts are not all listed", "");
-            return;
-        }
+        final List<Long> gross = parts.stream().map(part -> partAmount(entry, part)).toList();
+        final List<Long> net = IntStream.range(0, parts.size())
+            .mapToObj(i -> gross.get(i) == 0 ? 0 : gross.get(i) - charges(parts.get(i))).toList();
+        final List<Long> amounts = sum(gross) != amount && sum(net) == amount ? net : gross;
+        final boolean isComplete = !amounts.contains(0L) && sum(amounts) == amount;
+        final List<XmlElement> unplaced = new ArrayList<>();
+        long rest = amount;
         for (int i = 0; i < parts.size(); i++) {
-            add(entry, parts.get(i), amounts.get(i), text(parts.get(i)), "/" + (i + 1));
+            if (isComplete || amount < 0 && amounts.get(i) < 0) {
+                add(entry, parts.get(i), amounts.get(i), text(parts.get(i)), "/" + (i + 1));
+                rest -= amounts.get(i);
+            } else {
+                unplaced.add(parts.get(i));
+            }
         }
+        if (rest != 0) {
+            final String names = unplaced.stream().map(part -> part.text("RltdPties/Dbtr/Nm", "RltdPties/Dbtr/Pty/Nm") + " " +
+                text(part)).map(String::strip).filter(each -> !each.isEmpty()).map(": "::concat).collect(Collectors.joining());
+            add(entry, entry, rest, "A batch of payments whose amounts are not all listed" + names, "");
+            statement.markCollective(entries.getLast());
+        }
+    }
+
+    private static long sum(final List<Long> amounts) {
+        return amounts.stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Version 2 of the format has no records within the charges. */
+    private long charges(final XmlElement part) {
+        return part.all("Chrgs/Rcrd/Amt", "Chrgs/Amt").stream().filter(each -> account.asset().symbol().equals(each.currency()))
+            .mapToLong(this::units).sum();
     }
 
     private long partAmount(final XmlElement entry, final XmlElement part) {

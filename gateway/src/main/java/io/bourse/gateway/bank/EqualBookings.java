@@ -84,10 +84,27 @@ final class EqualBookings {
         }
     }
 
-    /** Whether an entry of a nearby day may be one of these bookings under another kind of date, or with a corrected one. */
+    /** Whether an entry of a nearby day may be one of these in another format or kind of date, or with a corrected one. */
     boolean mayHave(final Evidence it) {
         return unmatched.stream().limit(CANDIDATES_MAX).filter(each -> !isVoid(each)).map(Booking::evidence)
-            .filter(known -> !differ(known, it)).anyMatch(known -> hasSameId(known, it) || known.dateKind() != it.dateKind());
+            .filter(known -> !differ(known, it)).anyMatch(known -> hasSameId(known, it) || known.dateKind() != it.dateKind() ||
+                known.layout() != it.layout());
+    }
+
+    /** Whether an entry of the same day and another amount may be a part of one of these bookings, or the sum of several. */
+    boolean mayOverlap(final Evidence it) {
+        return unmatched.stream().limit(CANDIDATES_MAX).filter(each -> !isVoid(each)).map(Booking::evidence).anyMatch(known ->
+            areOfOneBatch(known, it) || known.layout() != it.layout() && (known.namedId() == null || it.namedId() == null));
+    }
+
+    boolean hasUnmatched() {
+        return !unmatched.isEmpty();
+    }
+
+    /** The parts of a batch have its id, a slash and their number. */
+    private static boolean areOfOneBatch(final Evidence a, final Evidence b) {
+        return a.bankId() != null && b.bankId() != null &&
+            (a.bankId().startsWith(b.bankId() + "/") || b.bankId().startsWith(a.bankId() + "/"));
     }
 
     /**

@@ -34,7 +34,7 @@ final class Evidences {
 
     Evidence of(final Entry entry) {
         return new Evidence(cut(entry.payer(), NAME_LENGTH_MAX), payerHash(entry.payer()), cut(entry.text(), TEXT_LENGTH_MAX),
-            customer(entry), statement.layout().hashCode(), statement.dateKind().hashCode(),
+            customer(entry), statement.layout().hashCode(), statement.dateKind(entry).hashCode(),
             entry.bankId() == null ? null : cut(entry.bankId(), NAME_LENGTH_MAX), statement.balanceAfter(entry));
     }
 
@@ -46,7 +46,8 @@ final class Evidences {
     private UUID customer(final Entry entry) {
         final List<PersonalReference> named = candidates(entry).filter(each -> usersByAccount.containsKey(each.accountId()))
             .filter(each -> each.isOf(usersByAccount.get(each.accountId()))).toList();
-        return named.size() == 1 ? usersByAccount.get(named.getFirst().accountId()) : null;
+        final boolean isSum = statement.isCollective(entry) && entry.amount() > 0;
+        return named.size() == 1 && !isSum ? usersByAccount.get(named.getFirst().accountId()) : null;
     }
 
     private static Stream<PersonalReference> candidates(final Entry entry) {

@@ -24,8 +24,11 @@ final class Mt940Statement {
     private static final Pattern TAG = Pattern.compile(":([0-9]{2}[A-Z]?|NS):");
     private static final Pattern END = Pattern.compile("-\\s*|-}.*|\\{.*|");
     private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,15}(,[0-9]{0,8})?");
-    /** German banks divide the text into numbered parts. */
-    private static final Pattern PART = Pattern.compile("\\?([0-9]{2})([^?]*)");
+    /** Within a statement, anything else at the start of a line is wrapped text, such as the time 03:25:08. */
+    private static final Pattern INNER_TAG = Pattern.compile(":(6[0-9][A-Z]?|86|NS):");
+    private static final Pattern DECIMAL_POINT = Pattern.compile("^([0-9]*R?[CD][0-9A-Z]*)[.](?=[0-9]{1,2}(?![0-9.,]))");
+    /** Many banks divide the text into numbered parts. German ones begin each with ?, and Polish ones with another sign. */
+    private static final Pattern PARTS = Pattern.compile("(?s)(?:[0-9]{3})?([?<>~^])[0-9]{2}.*");
     private static final Pattern NAME = Pattern.compile("/(?:NAME|CNTP/[^/]*/[^/]*)/([^/]*)");
     private static final int HALF_YEAR_DAYS = 183;
 
@@ -34,6 +37,10 @@ final class Mt940Statement {
     private final BankAccount account;
     private final Statement statement;
     private String firstAccount;
+    private Tag accountTag;
+    private LocalDate firstDay;
+    /** Whether the present statement is in another currency. */
+    private boolean isSkipping;
     /** Null outside of a statement. */
     private Long opening;
     private Tag movement;
@@ -54,7 +61,7 @@ final class Mt940Statement {
         long number = 0;
         for (String line = file.readLine(); line != null; line = file.readLine()) {
             number++;
-            final Matcher start = TAG.matcher(line);
+            final Matcher start = (opening == null || tag.name.startsWith("62") ? TAG : INNER_TAG).matcher(line);
             if (start.lookingAt()) {
                 take(tag);
                 tag = new Tag(number, start.group(1), new StringBuilder(line.substring(start.end())));
@@ -63,7 +70,7 @@ final class Mt940Statement {
             }
         }
         take(tag);
-        if (opening != null || statement.days().isEmpty()) {
+        if (opening != null || firstDay == null) {
             throw Statement.fault(number, "the closing balance :62F: is missing, so this is no complete statement in MT940");
         }
         return statement;
@@ -74,9 +81,7 @@ final class Mt940Statement {
             if ("86".equals(tag.name)) {
                 details.append(tag.text().replace("\n", ""));
             } else if ("25".equals(tag.name)) {
-                final String number = tag.text().replaceFirst("\\s*" + account.asset().symbol() + "$", "");
-                firstAccount = Objects.requireNonNullElse(firstAccount, number);
-                account.require(tag.line, number, firstAccount);
+                accountTag = tag;
             } else if (tag.name.matches("6[02][FM]|61")) {
                 endMovement();
                 takeAmount(tag);
@@ -92,33 +97,55 @@ final class Mt940Statement {
             throw Statement.fault(tag.line, "a statement in MT940 has its bookings between the balances :60F: and :62F:");
         }
         if ("61".equals(tag.name)) {
-            movement = tag;
+            movement = isSkipping ? null : tag;
             return;
         }
-        final Field60F field = new Field60F(tag.text());
-        final long balance = amount(tag, field.getDCMark(), field.getAmount(), field.getCurrency());
-        if (!isOpening) {
-            statement.addBalances(tag.line, entries, opening, balance, day(field.getDate()));
+        final Field60F field = new Field60F(withComma(tag));
+        if (isOpening) {
+            begin(field);
+        }
+        final long balance = isSkipping ? 0 : amount(tag, field.getDCMark(), field.getAmount(), field.getCurrency());
+        if (!isOpening && !isSkipping) {
+            statement.addBalances(tag.line, entries, opening, balance, firstDay, day(field.getDate()));
         }
         opening = isOpening ? (Long) balance : null;
         entries.clear();
     }
 
+    private void begin(final Field60F field) {
+        firstDay = day(field.getDate());
+        isSkipping = statement.skips(field.getCurrency());
+        if (!isSkipping && accountTag != null) {
+            final String number = accountTag.text().replaceFirst("\\s*" + account.asset().symbol() + "$", "");
+            firstAccount = Objects.requireNonNullElse(firstAccount, number);
+            account.require(accountTag.line, number, firstAccount);
+        }
+    }
+
+    private static String withComma(final Tag tag) {
+        return DECIMAL_POINT.matcher(tag.text()).replaceFirst("$1,");
+    }
+
     private void endMovement() {
         if (movement != null) {
-            final Field61 field = new Field61(movement.text());
+            final Field61 field = new Field61(withComma(movement));
             final long amount = amount(movement, field.getDebitCreditMark(), field.getAmount(), account.asset().symbol());
             final String id = Objects.toString(field.getReferenceOfTheAccountServicingInstitution(), "").strip();
-            final boolean hasParts = details.toString().matches("(?s)([0-9]{3})?\\?[0-9]{2}.*");
-            final String payer = hasParts ? parts("3[23]")
+            final boolean hasParts = PARTS.matcher(details).matches();
+            final boolean isGerman = details.toString().matches("(?s)([0-9]{3})?[?].*");
+            final String payer = hasParts ? parts(isGerman ? "3[23]" : "27|3[23]")
                 : NAME.matcher(details).results().map(name -> name.group(1)).findFirst().orElse("");
-            final String text = Stream.of(hasParts ? parts("00") + " " + parts("[26].") : details.toString(),
+            final String body = hasParts ? parts("00") + " " + parts(isGerman ? "[26]." : "2[0-6]|6.") : details.toString();
+            final String text = Stream.of(body,
                 field.getReferenceForTheAccountOwner(), field.getSupplementaryDetails()).filter(Objects::nonNull)
                 .filter(each -> !Statement.NO_IDS.contains(each)).collect(Collectors.joining(" ")).strip();
             final Entry entry = new Entry(movement.line, bookingDay(field), amount, Entry.Status.BOOKED, payer, text,
                 Statement.NO_IDS.contains(id) ? null : id,
                 field.getDebitCreditMark().startsWith("R") || "RTI".equals(field.getIdentificationCode()));
             statement.add(entry);
+            if (Objects.toString(field.getEntryDate(), "").isBlank()) {
+                statement.markValueDated(entry);
+            }
             entries.add(entry);
         }
         movement = null;
@@ -126,8 +153,10 @@ final class Mt940Statement {
     }
 
     private String parts(final String numbers) {
-        return PART.matcher(details).results().filter(part -> part.group(1).matches(numbers)).map(part -> part.group(2))
-            .collect(Collectors.joining()).strip();
+        final String sign = Pattern.quote(PARTS.matcher(details).replaceFirst("$1"));
+        return Stream.of(details.toString().split(sign + "(?=[0-9]{2})")).skip(1)
+            .filter(part -> part.substring(0, 2).matches(numbers)).map(part -> part.substring(2)).collect(Collectors.joining())
+            .strip();
     }
 
     /** The reversal of a credit is a debit. */

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Currency;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import javax.xml.stream.XMLOutputFactory;
@@ -20,8 +21,6 @@ import javax.xml.stream.XMLStreamWriter;
 
 /** A batch of withdrawals as a credit transfer initiation of ISO 20022 (pain.001). */
 public final class PaymentFile {
-    /** The limit of SEPA, which is half that of the schema. */
-    private static final int NAME_LENGTH_MAX = 70;
     private static final int AMOUNT_DIGITS_MAX = 18;
     private static final String BIC = "[A-Z]{6}[A-Z2-9][A-NP-Z0-9]([A-Z0-9]{3})?";
 
@@ -69,9 +68,12 @@ public final class PaymentFile {
             .orElseThrow(() -> AccountCode.NOT_EXPORTABLE.error(payer.asset() + " is no currency of ISO 4217: use CSV."));
         require(!payments.isEmpty(), "This batch has no withdrawal to pay.");
         require(Iban.isValid(payer.accountNumber()), "The paying account has no IBAN: use CSV.");
-        require(isName(payer.accountHolder()), "The paying account has no holder.");
-        requireEach(it -> isName(it.holder()), "no account holder");
-        requireEach(it -> Iban.isValid(it.accountNumber()), "no IBAN");
+        require(Payees.isName(payer.accountHolder()), "The paying account has no holder.");
+        requireEach(it -> Payees.isName(it.holder()), "no account holder");
+        for (final Payment payment : payments) {
+            Payees.problem(payer.asset(), payment.accountNumber()).ifPresent(problem ->
+                requireEach(it -> !Payees.problem(payer.asset(), it.accountNumber()).equals(Optional.of(problem)), problem));
+        }
         requireEach(it -> it.amount().stripTrailingZeros().scale() <= currency.getDefaultFractionDigits(),
             "more decimals than the currency, which a transfer_step prevents");
         sum = payments.stream().map(Payment::amount).reduce(BigDecimal.ZERO, BigDecimal::add)
@@ -80,11 +82,6 @@ public final class PaymentFile {
         // The same payments get the same id, by which a bank can recognise a second upload.
         final String identity = payer.asset() + " " + batch + payments.stream().map(Payment::withdrawalId).toList();
         messageId = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString().replace("-", "");
-    }
-
-    /** Whether a text, which may be null, has anything visible. */
-    public static boolean isName(final String holder) {
-        return holder != null && !name(holder).isEmpty();
     }
 
     /** The document, which must be saved as UTF-8. */
@@ -110,12 +107,12 @@ public final class PaymentFile {
         leaf(out, "MsgId", messageId);
         leaf(out, "CreDtTm", now.truncatedTo(ChronoUnit.SECONDS).toString());
         writeTotals(out);
-        leaf(out, "InitgPty/Nm", name(payer.accountHolder()));
+        leaf(out, "InitgPty/Nm", Payees.name(payer.accountHolder()));
     }
 
     private void writeInstruction(final XMLStreamWriter out, final Version version, final LocalDate executionDate)
         throws XMLStreamException {
-        final boolean isSepa = currency.getCurrencyCode().equals("EUR");
+        final boolean isSepa = Payees.isSepa(currency.getCurrencyCode());
         final String bankCode = Iban.plain(payer.bankCode());
         leaf(out, "PmtInfId", messageId);
         leaf(out, "PmtMtd", "TRF");
@@ -126,7 +123,7 @@ public final class PaymentFile {
             leaf(out, "PmtTpInf/SvcLvl/Cd", "SEPA");
         }
         leaf(out, version.datePath, executionDate.toString());
-        leaf(out, "Dbtr/Nm", name(payer.accountHolder()));
+        leaf(out, "Dbtr/Nm", Payees.name(payer.accountHolder()));
         leaf(out, "DbtrAcct/Id/IBAN", Iban.plain(payer.accountNumber()));
         if (bankCode.matches(BIC)) {
             leaf(out, "DbtrAgt/FinInstnId/" + version.bicPath, bankCode);
@@ -150,7 +147,7 @@ public final class PaymentFile {
             out.writeAttribute("Ccy", currency.getCurrencyCode());
             out.writeCharacters(payment.amount().setScale(currency.getDefaultFractionDigits()).toPlainString());
         });
-        leaf(out, "Cdtr/Nm", name(payment.holder()));
+        leaf(out, "Cdtr/Nm", Payees.name(payment.holder()));
         leaf(out, "CdtrAcct/Id/IBAN", Iban.plain(payment.accountNumber()));
         leaf(out, "RmtInf/Ustrd", "Withdrawal " + payment.withdrawalId());
     }
@@ -170,12 +167,6 @@ public final class PaymentFile {
             out.writeEndElement();
         }
         out.writeCharacters("\n");
-    }
-
-    /** XML cannot hold control characters. */
-    private static String name(final String holder) {
-        final int[] points = holder.replaceAll("[\\p{C}\\p{Z}]+", " ").strip().codePoints().limit(NAME_LENGTH_MAX).toArray();
-        return new String(points, 0, points.length);
     }
 
     private void requireEach(final Predicate<Payment> fits, final String fault) {

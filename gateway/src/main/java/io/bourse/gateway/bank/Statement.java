@@ -2,16 +2,21 @@ package io.bourse.gateway.bank;
 
 import io.bourse.accounts.data.BankRows.BankDay;
 import io.bourse.client.Asset;
+import io.bourse.gateway.sheets.Source;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /** What a bank's file says, in any format. A fault is an {@link IllegalArgumentException} whose message names the cause. */
 public final class Statement {
@@ -19,6 +24,7 @@ public final class Statement {
     public static final int ENTRIES_MAX = 200_000;
     /** The kind of date that the standard formats have. */
     static final String BOOKING_DAY = "booking";
+    static final String VALUE_DAY = "value";
     /** What they have in place of an id. */
     static final List<String> NO_IDS = List.of("", "NONREF", "NOTPROVIDED");
     private static final int AMOUNT_DIGITS_MAX = 18;
@@ -27,6 +33,9 @@ public final class Statement {
 
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Entry, Long> balances = new IdentityHashMap<>();
+    private final Set<Entry> valueDated = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Entry> collective = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<String> skippedCurrencies = new TreeSet<>();
     private final NavigableMap<LocalDate, BankDay> days = new TreeMap<>();
     private final Asset asset;
     private final String layout;
@@ -61,8 +70,42 @@ public final class Statement {
         return layout;
     }
 
-    String dateKind() {
-        return dateKind;
+    String dateKind(final Entry entry) {
+        return valueDated.contains(entry) ? VALUE_DAY : dateKind;
+    }
+
+    /** Notes that the day of an entry is not that of its booking. */
+    void markValueDated(final Entry entry) {
+        valueDated.add(entry);
+    }
+
+    /** Notes that an entry is the sum of several payments, so it belongs to no one whom it names. */
+    void markCollective(final Entry entry) {
+        collective.add(entry);
+    }
+
+    boolean isCollective(final Entry entry) {
+        return collective.contains(entry);
+    }
+
+    /** Returns whether a part of the file is in another currency, and notes that. */
+    boolean skips(final String currency) {
+        final boolean isOther = currency != null && !currency.isEmpty() && !asset.symbol().equals(currency);
+        if (isOther) {
+            skippedCurrencies.add(currency.replaceAll("\\p{C}", " "));
+        }
+        return isOther;
+    }
+
+    /** Tells which currencies were left out, and refuses a file that has only those. */
+    void reportSkipped(final Source source) {
+        final String currencies = String.join(", ", skippedCurrencies);
+        if (!currencies.isEmpty() && entries.isEmpty() && days.isEmpty()) {
+            throw new IllegalArgumentException("the amount is in " + currencies + ", not in " + asset.symbol());
+        }
+        if (!currencies.isEmpty()) {
+            source.print("The statements in " + currencies + " were skipped. Read the file again for that asset.");
+        }
     }
 
     static IllegalArgumentException fault(final long line, final String cause) {
@@ -105,7 +148,16 @@ public final class Statement {
      */
     void addBalances(
         final long line, final List<Entry> between, final Long opening, final long closing, final LocalDate lastDay) {
-        final List<Entry> booked = between.stream().filter(Entry::isBooked).sorted(Comparator.comparing(Entry::day)).toList();
+        addBalances(line, between, opening, closing, null, lastDay);
+    }
+
+    /** The same with the day of the opening balance. A value date outside the two days counts for the balance of the last. */
+    void addBalances(
+        final long line, final List<Entry> between, final Long opening, final long closing, final LocalDate firstDay,
+        final LocalDate lastDay) {
+        final Function<Entry, LocalDate> dayOf = it ->
+            valueDated.contains(it) && (it.day().isBefore(firstDay) || it.day().isAfter(lastDay)) ? lastDay : it.day();
+        final List<Entry> booked = between.stream().filter(Entry::isBooked).sorted(Comparator.comparing(dayOf)).toList();
         final long sum = booked.stream().mapToLong(Entry::amount).sum();
         if (opening != null && opening + sum != closing) {
             throw fault(line, "the opening balance of " + asset.amountText(opening) + " and the bookings add up to " +
@@ -114,7 +166,7 @@ public final class Statement {
         }
         long balance = closing - sum;
         for (final Entry entry : booked) {
-            extend(entry.line(), entry.day(), balance, entry.amount());
+            extend(entry.line(), dayOf.apply(entry), balance, entry.amount());
             balance += entry.amount();
             balances.put(entry, balance);
         }

@@ -8,10 +8,14 @@ import io.bourse.gateway.sheets.Spellings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -20,10 +24,11 @@ import java.util.regex.Pattern;
  * @param choices those with which a CSV file was read, if they are to be saved
  */
 public record StatementFile(Statement statement, Optional<BankColumns> choices) {
-    /** The maximum length of a file, in bytes. */
-    public static final int LENGTH_MAX = 128 << 20;
     private static final int START_LENGTH = 4_096;
-    private static final Pattern MT940 = Pattern.compile("(?m)^:(25|60[FM]):");
+    private static final Pattern MT940 = Pattern.compile("(?m)^:(25|28C?|6[02][FM]|61|86):");
+    private static final Pattern DECLARATION = Pattern.compile("<[?]xml[^>]*encoding=[\"']([A-Za-z][\\w-]*)");
+
+    private enum Format { CAMT, MT940, CSV }
 
     /**
      * Reads a file. A choice that is not given is taken from those that were saved for its header.
@@ -33,33 +38,76 @@ public record StatementFile(Statement statement, Optional<BankColumns> choices) 
     public static StatementFile read(
         final Source source, final Spellings given, final BankAccount account, final List<BankColumns> saved) {
         requireLength(source);
-        try (BufferedReader file = new BufferedReader(Encodings.reader(source, Encodings.of(source)))) {
-            final char[] buffer = new char[START_LENGTH];
-            file.mark(START_LENGTH + 1);
-            final int length = file.read(buffer);
-            final String start = new String(buffer, 0, Math.max(0, length));
-            file.reset();
-            final boolean isXml = start.strip().startsWith("<");
-            if (!isXml && !MT940.matcher(start).find()) {
-                return readCsv(source, given, account, saved);
+        try {
+            final List<Source> files = Archive.files(source);
+            final Format format = format(files);
+            if (format == Format.CSV) {
+                return readCsv(files.getFirst(), given, account, saved);
             }
             if (given.isAny()) {
                 throw new IllegalArgumentException("the options about columns, numbers and dates are only for CSV");
             }
-            file.skip(isXml ? start.indexOf('<') : 0);
-            return new StatementFile(
-                isXml ? new CamtStatement(account).read(file) : new Mt940Statement(account).read(file), Optional.empty());
+            final Statement statement = readStandard(files, format, account);
+            statement.reportSkipped(source);
+            return new StatementFile(statement, Optional.empty());
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
+    private static Format format(final List<Source> files) throws IOException {
+        final Set<Format> formats = EnumSet.noneOf(Format.class);
+        for (final Source file : files) {
+            final String start = start(file);
+            formats.add(start.strip().startsWith("<") ? Format.CAMT : MT940.matcher(start).find() ? Format.MT940 : Format.CSV);
+        }
+        if (formats.size() > 1 || files.size() > 1 && formats.contains(Format.CSV)) {
+            throw new IllegalArgumentException("a ZIP file must have only CAMT, only MT940 or one CSV file: unpack it");
+        }
+        return formats.iterator().next();
+    }
+
+    /** A reader adds each file to its statement. */
+    private static Statement readStandard(final List<Source> files, final Format format, final BankAccount account)
+        throws IOException {
+        final CamtStatement camt = new CamtStatement(account);
+        final Mt940Statement mt940 = new Mt940Statement(account);
+        Statement statement = null;
+        for (final Source each : files) {
+            final String start = start(each);
+            try (BufferedReader file = new BufferedReader(Encodings.reader(each, encoding(each, start)))) {
+                file.skip(format == Format.CAMT ? start.indexOf('<') : 0);
+                statement = format == Format.CAMT ? camt.read(file) : mt940.read(file);
+            }
+        }
+        return statement;
+    }
+
+    private static String start(final Source source) throws IOException {
+        try (Reader file = new BufferedReader(Encodings.reader(source, Encodings.of(source)))) {
+            final char[] buffer = new char[START_LENGTH];
+            final int length = file.read(buffer);
+            return new String(buffer, 0, Math.max(0, length));
+        }
+    }
+
+    /** An editor that saves a file as Unicode leaves its declaration as it was, so that counts only for other files. */
+    private static Charset encoding(final Source source, final String start) {
+        final Charset found = Encodings.of(source);
+        return DECLARATION.matcher(start).results().map(it -> it.group(1)).filter(Charset::isSupported).map(Charset::forName)
+            .filter(declared -> !isUnicode(found) && !isUnicode(declared)).findFirst().orElse(found);
+    }
+
+    private static boolean isUnicode(final Charset charset) {
+        return charset.name().startsWith("UTF");
+    }
+
     private static void requireLength(final Source source) {
         try (InputStream in = source.open()) {
-            in.skip(LENGTH_MAX);
+            in.skip(source.lengthMax());
             final int next = in.read();
             if (next >= 0) {
-                throw new IllegalArgumentException("it is larger than " + (LENGTH_MAX >> 20) + " MiB: export fewer days");
+                throw new IllegalArgumentException("it is larger than " + (source.lengthMax() >> 20) + " MiB: export fewer days");
             }
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);

@@ -22,6 +22,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +39,15 @@ import java.util.stream.Stream;
 /** Stores the bookings and balances of a statement in the members. It moves no money, and can be repeated after any failure. */
 public final class StatementImport {
     /** How far the value date of a payment may lie from the day of its booking. */
-    private static final int NEARBY_DAYS = 5;
+    static final int NEARBY_DAYS = 14;
+    /** A day with more amounts that a file does not show is not searched for parts, and its new entries are held. */
+    private static final int UNMATCHED_AMOUNTS_MAX = 1_000;
     private static final int DAYS_PER_COMMAND = 100;
     private static final int BOOKINGS_LENGTH_MAX = Message.LENGTH_MAX - 100;
 
     private final Map<Key, EqualBookings> groups = new LinkedHashMap<>();
+    /** The groups with stored bookings that the file does not show, by their day and the sign of their amount. */
+    private final Map<Key, List<EqualBookings>> unmatched = new HashMap<>();
     private final Registry registry;
     private final Asset asset;
     private final Source source;
@@ -116,8 +121,10 @@ public final class StatementImport {
             groups.computeIfAbsent(key(it, 0), _ -> new EqualBookings(List.of())).add(it);
         }
         groups.values().forEach(EqualBookings::match);
+        groups.entrySet().stream().filter(group -> group.getValue().hasUnmatched()).forEach(group -> unmatched.computeIfAbsent(
+            new Key(group.getKey().day, Long.signum(group.getKey().amount)), _ -> new ArrayList<>()).add(group.getValue()));
         final List<Booking> changes = new ArrayList<>();
-        groups.values().forEach(group -> changes.addAll(group.changes(asset.symbol(), this::isNearby)));
+        groups.values().forEach(group -> changes.addAll(group.changes(asset.symbol(), it -> isNearby(it) || overlaps(it))));
         changes.sort(Comparator.comparing((final Booking each) -> each.amount() > 0).thenComparing(Booking::day));
         return changes;
     }
@@ -142,6 +149,12 @@ public final class StatementImport {
     private boolean isNearby(final Sighting it) {
         return IntStream.rangeClosed(-NEARBY_DAYS, NEARBY_DAYS).mapToObj(days -> groups.get(key(it, days)))
             .filter(Objects::nonNull).anyMatch(group -> group.mayHave(it.evidence));
+    }
+
+    private boolean overlaps(final Sighting it) {
+        final List<EqualBookings> others =
+            unmatched.getOrDefault(new Key(it.entry.day().toEpochDay(), Long.signum(it.entry.amount())), List.of());
+        return others.size() > UNMATCHED_AMOUNTS_MAX || others.stream().anyMatch(group -> group.mayOverlap(it.evidence));
     }
 
     private static Key key(final Sighting it, final int daysLater) {

@@ -8,6 +8,7 @@ import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Result;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
+import io.bourse.gateway.bank.Payees;
 import io.bourse.gateway.request.AccountCode;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Refusals;
@@ -40,6 +41,11 @@ public final class WithdrawalAddresses {
         if (needsIban && !Iban.isValid(given)) {
             throw AccountCode.BAD_ADDRESS.error("This is no IBAN, or it has a typing error.");
         }
+        if (needsIban) {
+            Payees.problem(asset.symbol(), given).ifPresent(problem -> {
+                throw AccountCode.BAD_ADDRESS.error("This account cannot be paid, because it has " + problem + ".");
+            });
+        }
         final String address = needsIban ? Iban.plain(given) : AddressFormat.withoutBlanksOfIban(given);
         if (!address.matches("[!-~]{1,128}")) {
             throw AccountCode.BAD_ADDRESS.error("An address must have 1 to 128 ASCII characters without spaces.");
@@ -54,6 +60,9 @@ public final class WithdrawalAddresses {
         if (memo != null && !memo.matches(memoForm)) {
             throw AccountCode.BAD_MEMO.error("Only some networks have a memo, of up to 64 ASCII characters. " +
                 "For a bank account, it is the name of the holder.");
+        }
+        if (needsIban && memo != null && !Payees.isName(memo)) {
+            throw AccountCode.BAD_MEMO.error("The name of the holder must have letters that a bank can read.");
         }
         final Command.AddAddress add = new Command.AddAddress(userId, asset.assetId(),
             network == null ? address : AddressFormat.canonical(network, address), name, addressDelay.toMillis(),

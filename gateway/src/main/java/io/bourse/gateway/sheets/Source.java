@@ -8,6 +8,11 @@ public interface Source {
     /** Opens it for another pass. */
     InputStream open() throws IOException;
 
+    /** The most bytes that a statement of this source may have, also after unpacking. */
+    default int lengthMax() {
+        return 128 << 20;
+    }
+
     /** Shows a line of text. */
     void print(String line);
 

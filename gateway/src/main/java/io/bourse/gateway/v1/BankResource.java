@@ -10,6 +10,7 @@ import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.bank.BankAccount;
+import io.bourse.gateway.bank.Payees;
 import io.bourse.gateway.bank.PaymentFile;
 import io.bourse.gateway.controls.StrictControls;
 import io.bourse.gateway.core.Catalogue;
@@ -134,7 +135,7 @@ public final class BankResource {
         if (proposals.stream().anyMatch(it -> it.rejects(payout.withdrawalId()))) {
             return Warning.REJECTION_WAITS.name();
         }
-        return PaymentFile.isName(payout.memo()) ? null : Warning.NO_HOLDER.name();
+        return Payees.isName(payout.memo()) ? null : Warning.NO_HOLDER.name();
     }
 
     private Document paymentFile(final HttpCall call) {

@@ -114,6 +114,11 @@ public final class BankStatementResource {
         }
 
         @Override
+        public int lengthMax() {
+            return UNPACKED_LENGTH_MAX;
+        }
+
+        @Override
         public void print(final String line) {
             if (notes.size() < NOTES_MAX) {
                 notes.add(line);

@@ -27,7 +27,7 @@ final class PaymentFileTest {
     @CsvSource({"V09, EUR, //ReqdExctnDt/Dt, 2030-01-07", "V03, EUR, //ReqdExctnDt/text(), 2030-01-07",
         "V09, EUR, //BICFI, COBADEFFXXX", "V03, EUR, //BIC, COBADEFFXXX", "V09, EUR, //DbtrAcct//IBAN, " + OWN,
         "V09, EUR, //InstdAmt[@Ccy=\"EUR\"], 99.50", "V09, KWD, //InstdAmt, 99.500", "V09, EUR, //GrpHdr/CtrlSum, 109.50",
-        "V09, EUR, //PmtInf/NbOfTxs, 2", "V09, EUR, //Cdtr/Nm, Jörg & </Nm>", "V09, EUR, //Ustrd, Withdrawal 7",
+        "V09, EUR, //PmtInf/NbOfTxs, 2", "V09, EUR, //Cdtr/Nm, Jorg + Nm", "V09, EUR, //Ustrd, Withdrawal 7",
         "V09, EUR, //Dbtr/Nm, The Exchange", "V09, EUR, //SvcLvl/Cd, SEPA", "V09, CHF, count(//SvcLvl), 0"})
     void shouldWriteWhatTheBankNeeds(
         final PaymentFile.Version version, final String asset, final String path, final String expected) throws Exception {
@@ -45,6 +45,19 @@ final class PaymentFileTest {
         final String asset, final String holder, final String account, final String amount, final String cause) {
         final String message = assertThrows(RequestError.class, () -> file(asset, holder, account, amount)).getMessage();
         assertTrue(message.contains(cause), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Łucja Żółć, Lucja Zolc", "Юрий Пример, Urij Primer", "李雷, li lei"})
+    void shouldWriteNamesInBasicLatin(final String holder, final String written) {
+        assertEquals(written, Payees.name(holder));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EUR, TR330006100519786457841326, an IBAN outside the SEPA area", "USD, TR330006100519786457841326,",
+        "EUR, DE5137040044053201, no IBAN", "EUR, CH9300762011623852957,"})
+    void shouldKnowWhichAccountsCanBePaid(final String asset, final String number, final String problem) {
+        assertEquals(problem, Payees.problem(asset, number).orElse(null));
     }
 
     private static PaymentFile file(final String asset, final String holder, final String account, final String amount) {
