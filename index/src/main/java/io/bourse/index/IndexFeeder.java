@@ -32,6 +32,8 @@ public final class IndexFeeder implements AutoCloseable {
 
     private final ExecutorService pollers = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<PriceSource, Optional<String>> problems = new ConcurrentHashMap<>();
+    /** The pair that each source has named first. */
+    private final Map<PriceSource, String> symbols = new ConcurrentHashMap<>();
     private final Map<PriceSource, Instant> acceptedTimes = new ConcurrentHashMap<>();
     private final Map<PriceSource, BigDecimal> lastPrices = new ConcurrentHashMap<>();
     private final RestClient exchange;
@@ -112,6 +114,11 @@ public final class IndexFeeder implements AutoCloseable {
     private Optional<String> report(final PriceSource source, final Venue.Reply reply) {
         try {
             final PriceSource.Quotation quotation = source.read(reply);
+            final String symbol = source.symbolIn(reply.body());
+            final String firstSymbol = symbols.computeIfAbsent(source, _ -> symbol);
+            if (!symbol.equals(firstSymbol)) {
+                return Optional.of("its pointer now leads to another pair; select the pair with a step such as [symbol=BTCUSDC]");
+            }
             warnOfJump(source, quotation.price());
             final RestClient.Answer answer = exchange.post("/api/v1/admin/index", Map.of("market", source.market(), "source",
                 source.source(), "price", quotation.price().round(MathContext.DECIMAL64).toPlainString(), "timestamp",

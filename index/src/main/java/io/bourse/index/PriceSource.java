@@ -1,6 +1,7 @@
 package io.bourse.index;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.config.ClusterOptions;
 
@@ -11,8 +12,13 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * An HTTP address that responds with a price in JSON.
@@ -33,6 +39,11 @@ record PriceSource(
     private static final double RATE_MIN = 0.2;
     private static final int NUMBER_MAX = 8;
     private static final int MILLISECOND_DIGITS = 13;
+    /** A step of a pointer that selects the element of an array by a field, such as {@code [symbol=BTCUSDC]}. */
+    private static final Pattern SELECTOR = Pattern.compile("/\\[([^=\\]]+)=([^\\]]*)]");
+    /** The fields in which venues name a pair. */
+    private static final List<String> SYMBOL_FIELDS = List.of("symbol", "instId", "product_id", "currency_pair", "pair", "market",
+        "instrument_name");
 
     record Quotation(BigDecimal price, Instant time) {
     }
@@ -69,6 +80,18 @@ record PriceSource(
         return new Quotation(positive(body, price), stated.isAfter(asked) ? asked : stated);
     }
 
+    /** The pair that the response names beside the price, or an empty text. */
+    String symbolIn(final JsonNode body) {
+        for (JsonPointer at = JsonPointer.compile(resolved(body, price)); at != null; at = at.head()) {
+            final Optional<JsonNode> symbol =
+                SYMBOL_FIELDS.stream().map(body.at(at)::path).filter(JsonNode::isTextual).findFirst();
+            if (symbol.isPresent()) {
+                return symbol.get().asText();
+            }
+        }
+        return "";
+    }
+
     /** Leaves out the address, which may hold a key. */
     @Override
     public String toString() {
@@ -78,7 +101,7 @@ record PriceSource(
     /** A number is in seconds, milliseconds, microseconds or nanoseconds, which its length tells apart. */
     private Instant time(final JsonNode body) throws IOException {
         try {
-            return Instant.parse(body.at(time).asText());
+            return Instant.parse(body.at(resolved(body, time)).asText());
         } catch (final DateTimeParseException notIso) {
             final BigDecimal number = positive(body, time);
             return Instant.ofEpochMilli(number.movePointRight(MILLISECOND_DIGITS - number.precision() + number.scale())
@@ -87,13 +110,26 @@ record PriceSource(
     }
 
     private static BigDecimal positive(final JsonNode body, final String pointer) throws IOException {
-        final String text = body.at(pointer).asText();
+        final String text = body.at(resolved(body, pointer)).asText();
         final BigDecimal number = text.matches("[0-9]{1,20}(\\.[0-9]{1,30})?([eE][-+]?[0-9]{1,2})?") ? new BigDecimal(text) :
             BigDecimal.ZERO;
         if (number.signum() == 0) {
             throw new IOException("its response has no positive number at " + pointer);
         }
         return number;
+    }
+
+    /** Replaces each selector with the position of its element, or with one that no array has. */
+    private static String resolved(final JsonNode body, final String pointer) {
+        final Matcher selector = SELECTOR.matcher(pointer);
+        if (!selector.find()) {
+            return pointer;
+        }
+        final String before = pointer.substring(0, selector.start());
+        final JsonNode array = body.at(before);
+        final int position = IntStream.range(0, array.size())
+            .filter(i -> array.path(i).path(selector.group(1)).asText().equals(selector.group(2))).findFirst().orElse(-1);
+        return resolved(body, before + '/' + position + pointer.substring(selector.end()));
     }
 
     private static void require(final String value, final String pattern, final String message) {

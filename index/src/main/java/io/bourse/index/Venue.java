@@ -32,6 +32,8 @@ final class Venue {
     /** The longest Retry-After that the index feeder honours. It is the longest ban that Binance documents. */
     private static final Duration RETRY_AFTER_MAX = Duration.ofDays(3);
     private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(2);
+    /** Bybit responds with 403 at its rate limit, and demands this much silence. */
+    private static final Duration FORBIDDEN_PAUSE = Duration.ofMinutes(10);
     /** Binance responds with 418 to an address that has ignored a 429. */
     private static final Set<Integer> REFUSING_STATUSES = Set.of(418, 429);
     /** Some hosts refuse with the status 200 and such a text. */
@@ -70,6 +72,10 @@ final class Venue {
             .build(), HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), BODY_BYTES_MAX)));
         final Duration retryAfter = response.headers().firstValue("Retry-After").map(Venue::retryAfter).orElse(Duration.ZERO);
         final boolean isOk = response.statusCode() == HttpURLConnection.HTTP_OK;
+        if (response.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+            pause(retryAfter.isPositive() ? retryAfter : FORBIDDEN_PAUSE);
+            throw limited();
+        }
         if (REFUSING_STATUSES.contains(response.statusCode()) || !isOk && retryAfter.isPositive()) {
             pause(retryAfter);
             throw limited();

@@ -44,7 +44,7 @@ final class IndexFeederTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"429|60", "418|99999999999", "503|Fri, 1 Jan 2100 00:00:00 GMT"})
+    @CsvSource(delimiter = '|', value = {"403|0", "429|60", "418|99999999999", "503|Fri, 1 Jan 2100 00:00:00 GMT"})
     void shouldLeaveAHostAloneForTheTimeThatItNames(final int status, final String retryAfter) throws Exception {
         awaitReports(110, INTERVAL, source(1, serve(requests, status, retryAfter, "{}"), null),
             source(2, serve(new Semaphore(0), 200, null, PRICE), null));
@@ -59,6 +59,31 @@ final class IndexFeederTest {
             assertTrue(assertThrows(IOException.class, () -> venue.fetch(url + path)).getMessage().contains("too many requests"));
         }
         assertEquals(1, requests.availablePermits());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/1/p, 1", "/[symbol=B]/p, 5"})
+    void shouldNeverReportAnotherPairAfterAVenueHasRemovedOne(final String pointer, final int reportCount) throws Exception {
+        final String pairs = "{\"symbol\":\"B\",\"p\":2},{\"symbol\":\"C\",\"p\":3}]";
+        final Semaphore asked = new Semaphore(0);
+        final HttpServer venue = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
+            final String body = (requests.availablePermits() == 0 ? "[{\"symbol\":\"A\",\"p\":1}," : "[") + pairs;
+            requests.release();
+            asked.release();
+            call.sendResponseHeaders(200, body.length());
+            call.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+            call.close();
+        });
+        servers.add(venue);
+        venue.start();
+        final PriceSource source =
+            new PriceSource("A_B-PERP", 1, "http://127.0.0.1:" + venue.getAddress().getPort(), pointer, null, null);
+        final RestClient exchange = RestClient.anonymous(serve(reports, 200, null, ""));
+        try (IndexFeeder _ = new IndexFeeder(List.of(source), exchange, INTERVAL)) {
+            asked.acquire(10);
+            reports.acquire(reportCount);
+        }
+        assertTrue(reportCount > 1 || reports.availablePermits() == 0, "another pair was reported");
     }
 
     @Test
