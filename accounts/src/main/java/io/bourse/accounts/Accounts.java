@@ -10,6 +10,7 @@ import io.bourse.accounts.data.PackedResult;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Result;
 import io.bourse.accounts.data.Row;
+import io.bourse.engine.Account;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.CommandResult;
 import io.bourse.engine.Engine;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -133,6 +135,20 @@ public final class Accounts {
             others.run();
             return null;
         });
+    }
+
+    /** Mails a margin call, a liquidation or a deleveraging to the owner of an account, within the command that causes it. */
+    public void warn(final long accountId, final Row.Notice.Kind kind, final String symbol) {
+        if (!owners.hasRules(RuleLevel.V0_12)) {
+            return;
+        }
+        final Account account = engine.account(accountId);
+        rows.at(time(engine.timestampNs()));
+        final Row.User user =
+            rows.get(Row.User.class, Index.USER.path(new UUID(account.externalIdHigh(), account.externalIdLow())));
+        if (user != null) {
+            notices.warn(user, kind, symbol);
+        }
     }
 
     /**

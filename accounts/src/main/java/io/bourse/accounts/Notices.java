@@ -59,6 +59,15 @@ final class Notices {
         }
     }
 
+    /** Tells of a danger to a position. A liquidation has many steps, which share the notice while it waits. */
+    void warn(final Row.User user, final Notice.Kind kind, final String symbol) {
+        final boolean isWaiting = of(user.masterUserId() == null ? user.userId() : user.masterUserId()).stream()
+            .anyMatch(each -> each.kind().equals(kind.name()) && each.details().equals(List.of(symbol)));
+        if (!isWaiting) {
+            tell(user, kind, symbol);
+        }
+    }
+
     /** Refuses a request whose only purpose is a mail that would have no room. */
     void requireRoom(final UUID userId) {
         Refused.require(of(userId).size() < room(), Refusal.TOO_MANY);

@@ -60,6 +60,16 @@ class MailAndLevelsTest {
     }
 
     @Test
+    void shouldTellOfAllStepsOfALiquidationInOneMail() {
+        confirm("a@x");
+        send();
+        for (final Notice.Kind kind : List.of(Notice.Kind.MARGIN_CALL, Notice.Kind.LIQUIDATION, Notice.Kind.LIQUIDATION)) {
+            bench.accounts.warn(1, kind, "A_B-PERP");
+        }
+        assertEquals(List.of("a@x MARGIN_CALL [A_B-PERP]", "a@x LIQUIDATION [A_B-PERP]"), send());
+    }
+
+    @Test
     void shouldTellOnlyOfWhatHasHappenedAndOnlyOnce() {
         ok(deposit(5));
         confirm("a@x");

@@ -6,9 +6,11 @@ import io.bourse.accounts.data.Row;
 import io.bourse.config.Principal;
 import io.bourse.derivatives.PerpetualViews;
 import io.bourse.derivatives.Perpetuals;
+import io.bourse.derivatives.PositionChange;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.Instrument;
 import io.bourse.engine.MassQuoteRequest;
 import io.bourse.schema.AccountsCommandDecoder;
 import io.bourse.schema.BatchDecoder;
@@ -35,6 +37,7 @@ import io.bourse.schema.SkipWhileConnectedDecoder;
 import io.bourse.schema.WithDeadlineDecoder;
 import io.bourse.schema.WithNonceDecoder;
 import io.bourse.wire.MessageBatch;
+import io.bourse.wire.PackedAscii;
 import io.bourse.wire.RepeatingGroup;
 import io.bourse.wire.RestoreGap;
 import org.agrona.DirectBuffer;
@@ -95,7 +98,7 @@ final class IngressAdapter {
         orderCommands = new OrderCommandAdapter(engine);
         accountCommands = new AccountCommandAdapter(engine);
         principalMessages = new PrincipalMessages(engine, events, replies, egress, view);
-        perpetuals = new Perpetuals(engine, new PerpetualEventPublisher(events));
+        perpetuals = new Perpetuals(engine, new PerpetualEventPublisher(events, this::warnOwner));
         perpetualCommands = new PerpetualAdapter(engine, perpetuals);
         accounts = new Accounts(engine, new RowPublisher(events), perpetualCommands::executeAgreed);
         accountsMessages = new AccountsAdapter(accounts, events, egress);
@@ -104,6 +107,19 @@ final class IngressAdapter {
         this.replies = replies;
         this.egress = egress;
         this.counters = counters;
+    }
+
+    private void warnOwner(final PositionChange change) {
+        final Row.Notice.Kind kind = switch (change.cause) {
+            case MARGIN_CALL -> Row.Notice.Kind.MARGIN_CALL;
+            case LIQUIDATION, TAKEOVER -> Row.Notice.Kind.LIQUIDATION;
+            case DELEVERAGING -> Row.Notice.Kind.DELEVERAGING;
+            default -> null;
+        };
+        if (kind != null) {
+            final Instrument market = engine.instrument(change.instrumentId);
+            accounts.warn(change.accountId, kind, PackedAscii.unpack(market.symbol0(), market.symbol1()));
+        }
     }
 
     /** The state beside that of the engine. */

@@ -12,15 +12,19 @@ import io.bourse.wire.OffBookFill;
 import io.bourse.wire.PositionTail;
 import io.bourse.wire.SourceTail;
 
+import java.util.function.Consumer;
+
 /** Encodes the events of perpetuals. */
 final class PerpetualEventPublisher implements PerpetualListener {
     private final PositionChangedEncoder position = new PositionChangedEncoder();
     private final MarkSetEncoder mark = new MarkSetEncoder();
     private final FundingRoundEncoder funding = new FundingRoundEncoder();
     private final EventFrames frames;
+    private final Consumer<PositionChange> afterChange;
 
-    PerpetualEventPublisher(final EventFrames frames) {
+    PerpetualEventPublisher(final EventFrames frames, final Consumer<PositionChange> afterChange) {
         this.frames = frames;
+        this.afterChange = afterChange;
     }
 
     @Override
@@ -37,6 +41,7 @@ final class PerpetualEventPublisher implements PerpetualListener {
             PositionTail.append(position.buffer(), it.realised, it.breakEvenValue);
         }
         frames.publish();
+        afterChange.accept(it);
     }
 
     @Override

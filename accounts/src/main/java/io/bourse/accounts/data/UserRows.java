@@ -185,7 +185,13 @@ public interface UserRows {
             /** Quantity, asset and transaction of a deposit below the minimum. */
             TOO_SMALL,
             /** Quantity, asset and transaction of a credited deposit that has left its chain. */
-            REVERSED
+            REVERSED,
+            /** The symbol of the perpetual. */
+            MARGIN_CALL,
+            /** The symbol of the perpetual. */
+            LIQUIDATION,
+            /** The symbol of the perpetual. */
+            DELEVERAGING
         }
 
         @Override

@@ -41,7 +41,7 @@ record Letter(String subject, String text) {
                 details[0] = notice.details().getFirst().replace(".", words.getString("decimalMark"));
                 yield pattern.formatted(details) + (kind == Notice.Kind.WITHDRAWAL ? "\n\n" + words.getString("ifNotYou") : "");
             }
-            case ACCOUNT_RESET -> pattern;
+            case ACCOUNT_RESET, MARGIN_CALL, LIQUIDATION, DELEVERAGING -> pattern.formatted(details);
             case MAILBOX, LOG_IN, KEY, ADDRESS, MORE, PASSWORD, RECOVERY_CODES, APP_SET, APP_REMOVED, PASSKEY_ADDED,
                 PASSKEY_REMOVED -> pattern.formatted(details) + "\n\n" + words.getString("ifNotYou");
         };
