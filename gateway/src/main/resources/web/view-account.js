@@ -71,7 +71,13 @@ const side = (row) => html`<span class=${row.side === 'BUY' ? 'up' : 'down'}>${r
 /** The open orders of the same list. They act together, so none can be amended. */
 const linked = (order) => state.own.orders.filter((each) => order.order_list_id && each.order_list_id === order.order_list_id);
 
+/** Why the exchange has sent an order, by its label. */
+const FORCED_CAUSES = ['LIQUIDATION', 'TAKEOVER', 'DELEVERAGING', 'SETTLEMENT', 'INSURANCE'];
+
 function kind(row) {
+  if (row.liquidation) {
+    return t.incomeCauses[FORCED_CAUSES[Number(row.strategy_type ?? 0)]];
+  }
   // The limit of a pair is post-only, and an exit is pending at first. To the trader both take a profit.
   if (row.order_list_id && !isStop(row) && (row.order_type === 'LIMIT_MAKER' && !isEntry(row) || row.is_pending)) {
     return t.kinds.TAKE_PROFIT_LIMIT;
@@ -123,8 +129,20 @@ function buttons(order) {
 
 const pastOrders = () => state.own.history.filter((order) => !isOpen(order));
 
+/** An order that closes a position has no quantity of its own before it is triggered. */
+function pastQuantity(row) {
+  if (row.close_position && !Number(row.filled_quantity)) {
+    return t.closePosition;
+  }
+  return Number(row.quantity) ? number(row.quantity) : '–';
+}
+
+/** The fee of a liquidation is in the futures ledger. */
+const fee = (row) => (state.own.history.some((order) => order.liquidation && order.order_id === row.order_id)
+  ? `→ ${t.income}` : `${number(row.fee)} ${row.fee_asset}`);
+
 export const PAST_ORDER_COLUMNS = [market, [t.type, kind], [t.side, side], [t.price, (row) => price(row, row.price), 'right'],
-  [t.quantity, (row) => (Number(row.quantity) ? number(row.quantity) : '–'), 'right'],
+  [t.quantity, pastQuantity, 'right'],
   [t.filled, (row) => number(row.filled_quantity), 'right'],
   [t.average, (row) => price(row, averagePrice(row, priceDecimals(row))), 'right'],
   [t.status, (row) => t.statuses[row.order_status] ?? row.order_status], [t.order, (row) => row.order_id, 'right'],
@@ -133,7 +151,7 @@ export const PAST_ORDER_COLUMNS = [market, [t.type, kind], [t.side, side], [t.pr
 export const FILL_COLUMNS = [market, [t.side, side], [t.price, (row) => price(row, row.price), 'right'],
   [t.quantity, (row) => number(row.quantity), 'right'],
   [t.value, (row) => `${number(row.quote_quantity)} ${marketOf(row)?.quote ?? ''}`, 'right'],
-  [t.feeTitle, (row) => `${number(row.fee)} ${row.fee_asset}`, 'right'],
+  [t.feeTitle, fee, 'right'],
   [t.role, (row) => (row.is_maker ? t.maker : t.taker)], [t.order, (row) => row.order_id, 'right'], when];
 
 const historyTable = () => ({ rows: state.isHistoryRead ? pastOrders() : null, empty: t.noHistory, columns: PAST_ORDER_COLUMNS });

@@ -2,17 +2,17 @@
 
 import { api } from '../api.js';
 import { balance } from '../assets.js';
-import { table } from '../controls.js';
+import { review, table } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
 import { closingOrder, marketName, onStep, quoteOf, wholeWallets } from '../margin.js';
 import { changed, notify, state } from '../state.js';
 import { t } from '../texts.js';
 import { emptyTicket } from '../ticket.js';
-import { act, edit } from '../trading.js';
+import { edit } from '../trading.js';
 import { account, isPaused, ledger, marketOf, openPositions, priceText } from './data.js';
 import { askExits, exitPrices, EXITS, stopWarnings } from './exits.js';
-import { askMargin, askTransfer, button } from './forms.js';
+import { ask, askMargin, askTransfer, button } from './forms.js';
 import { marginRatio, returnAt } from './risk.js';
 
 /** @typedef {import('../margin.js').Row} Row */
@@ -29,12 +29,18 @@ const DANGEROUS_PERCENT = 100 / 1.2;
 /** @type {(value: string, text: unknown) => unknown} */
 const signed = (value, text) => html`<span class=${Number(value) < 0 ? 'down' : 'up'}>${text}</span>`;
 
-const close = (/** @type {Row} */ position) => act(async () => {
-  const answer = await api.createOrder(closingOrder(position));
-  if (answer.order_status !== 'FILLED') {
-    notify(t.notClosed, 'bad');
-  }
-});
+/** @param {Row} position */
+function close(position) {
+  const order = closingOrder(position);
+  const value = `${number(Math.abs(position.position_quantity * position.mark_price).toPrecision(6))} ${quoteOf(position)}`;
+  ask(t.closePosition, () => review([[t.market, marketName(marketOf(position))], [t.type, t.kinds.MARKET],
+    [order.side === 'BUY' ? t.buy : t.sell, number(order.quantity)], [t.value, value]]), async () => {
+    const answer = await api.createOrder(order);
+    if (answer.order_status !== 'FILLED') {
+      notify(t.notClosed, 'bad');
+    }
+  });
+}
 
 /** Puts a reduce-only order into the ticket, where its type, price and share can be chosen. @param {Row} position */
 function reduce(position) {

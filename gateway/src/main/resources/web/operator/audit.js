@@ -28,7 +28,7 @@ function actionOf({ action }) {
 
 /** @type {(fields: Row | null, subject?: string) => string | null} */
 const details = (fields, subject) => Object.entries(fields ?? {}).filter(([, value]) => ![subject, ''].includes(String(value ?? '')))
-  .map(([name, value]) => `${name.replaceAll('_', ' ')}: ${name === 'state' ? inWords(String(value)) : value}`).join(', ') || null;
+  .map(([name, value]) => `${name.replaceAll('_', ' ')}: ${name === 'state' ? inWords(String(value)) : String(value).replace(/,(?=\S)/g, ', ')}`).join(', ') || null;
 
 /** @type {import('./panel.js').View<Row[]>} */
 export const audit = {

@@ -25,18 +25,19 @@ export function barChart(title, bars, unit) {
 }
 
 /**
- * Draws one price per minute for each line, which has a gap where a minute is missing.
+ * Draws the last price of each minute with a stroke from its low to its high. A line has a gap where a minute is missing.
  * @param {string} title
  * @param {{label: string, minutes: Record<string, any>[]}[]} lines The newest minute comes first, and there is at least one.
  */
 export function priceChart(title, lines) {
   const all = lines.flatMap((line) => line.minutes);
   const range = (/** @type {string} */ name) => [Math.min(...all.map((each) => each[name])), Math.max(...all.map((each) => each[name]))];
-  const [[firstMs, lastMs], [low, high]] = [range('timestamp'), range('close')];
+  const [[firstMs, lastMs], [low], [, high]] = [range('timestamp'), range('low'), range('high')];
   const x = (/** @type {number} */ ms) => (ms - firstMs) / MINUTE_MS + 1;
   const y = (/** @type {number} */ price) => (high === low ? 50 : 95 - 90 * (price - low) / (high - low));
   const shapes = lines.map(({ minutes }, line) => svg`<path class=${`line-${line}`} d=${minutes.map((each, index) =>
-    `${minutes[index - 1]?.timestamp === each.timestamp + MINUTE_MS ? 'L' : 'M'}${x(each.timestamp)} ${y(each.close)}h-1`).join('')} />`);
+    `${minutes[index - 1]?.timestamp === each.timestamp + MINUTE_MS ? 'L' : 'M'}${x(each.timestamp)} ${y(each.close)}h-1`).join('') +
+    minutes.map((each) => `M${x(each.timestamp) - 0.5} ${y(each.low)}V${y(each.high)}`).join('')} />`);
   const legend = lines.map(({ label }, line) => html`<span class=${`legend line-${line}`}>${label}</span>`);
   return frame(title, [legend, say`${number(low)} to ${number(high)}`], x(lastMs), shapes, [minute(firstMs), minute(lastMs + MINUTE_MS)]);
 }

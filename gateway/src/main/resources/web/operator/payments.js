@@ -45,6 +45,9 @@ function waiting(state, row) {
   if (row.isDisputed) {
     return status(false, say`its rejection waits for consent`);
   }
+  if (row.blocked) {
+    return status(false, say`the customer is blocked: do not pay`);
+  }
   const need = { HELD: say`needs an approval`, REVERSED: say`has left the chain: debit it by a correction` }[state];
   const isStuck = !row.isByHand && Date.now() - row.timestamp > STUCK_MS;
   return status(!need && !isStuck, need ?? (isStuck ? say`stuck: ${inWords(state)} for over an hour` : inWords(state)));
@@ -99,6 +102,9 @@ function withdrawalActions(row) {
   }
   const needsApproval = row.withdrawal_status === 'HELD';
   const [proceed, reject] = ofWithdrawal({ ...row.user, ...row }, needsApproval);
+  if (row.blocked) {
+    return buttons(reject);
+  }
   if (needsApproval) {
     return buttons(proceed, reject);
   }

@@ -1,6 +1,7 @@
 // Puts a proposed request into words. Every field is shown, because the second operator agrees to all of them.
 
-import { moment } from '../locale.js';
+import { moment, number } from '../locale.js';
+import { quoteOf } from '../margin.js';
 import { bracketsInWords } from './brackets.js';
 import { inWords, say, translated } from './say.js';
 
@@ -48,8 +49,22 @@ export function parseRequest(request) {
   return { method, path, place, subject, fields, userIds, route: `${method} ${[collection, ...subject ? ['*'] : [], ...rest].join('/')}` };
 }
 
-/** @param {string} name @param {string} value */
-function valueInWords(name, value) {
+/** @type {Record<string, number>} How many of a unit are one percent. */
+const PER_PERCENT = { ppm: 10_000, bps: 100 };
+
+/** @param {string} name @param {string} value @param {string} route @param {string} subject */
+function valueInWords(name, value, route, subject) {
+  const perPercent = PER_PERCENT[name.split('_').at(-1) ?? ''];
+  if (perPercent && /^-?\d+$/.test(value)) {
+    return `${number(String(Number(value) / perPercent))} %`;
+  }
+  if (value === 'true' || value === 'false') {
+    return value === 'true' ? say`yes` : say`no`;
+  }
+  if (name === 'amount' && route === 'POST perpetuals/*/fund') {
+    const money = `${number(value.replace('-', ''))} ${quoteOf({ market: subject })}`;
+    return value.startsWith('-') ? say`pay ${money} out of the fund` : say`pay ${money} into the fund`;
+  }
   if (name === 'brackets') {
     return bracketsInWords(value);
   }
@@ -62,8 +77,10 @@ function valueInWords(name, value) {
 /** @type {(request: string, userNames: Map<string, string>) => {sentence: string, lines: [string, unknown][]}} */
 export function requestInWords(request, userNames) {
   const { method, place, route, subject, fields } = parseRequest(request);
-  const label = (/** @type {string} */ name) => translated(name[0].toUpperCase() + name.slice(1).replaceAll('_', ' '));
-  return { sentence: SENTENCES.get(route)?.(userNames.get(subject) ?? subject) ?? `${method} ${place}`,
+  const label = (/** @type {string} */ name) => translated(name[0].toUpperCase() + name.slice(1).replace(/_(ppm|bps)$/, '').replaceAll('_', ' '));
+  const isUnblocking = route === 'POST users/*/block' && fields.some(([name, value]) => name === 'blocked' && value === 'false');
+  const about = userNames.get(subject) ?? subject;
+  return { sentence: isUnblocking ? say`Unblock ${about}` : SENTENCES.get(route)?.(about) ?? `${method} ${place}`,
     lines: fields.map(([name, value]) =>
-      (USER_FIELDS.includes(name) ? [say`User`, userNames.get(value) ?? value] : [label(name), valueInWords(name, value)])) };
+      (USER_FIELDS.includes(name) ? [say`User`, userNames.get(value) ?? value] : [label(name), valueInWords(name, value, route, subject)])) };
 }

@@ -35,6 +35,15 @@ function health({ health: own, members, gateways }) {
   return { value: isWell ? say`All is well` : say`Needs attention`, needsCare: !isWell };
 }
 
+/** @param {Row} risks */
+function perpetuals({ perpetuals: markets, at_risk_count: calls }) {
+  const listed = markets.filter((/** @type {Row} */ row) => row.state !== 'DELISTED');
+  const problems = [...listed.filter((/** @type {Row} */ row) => row.is_index_stale).map((/** @type {Row} */ row) => say`${row.symbol} has no index`),
+    ...markets.filter((/** @type {Row} */ row) => row.is_in_deficit).map((/** @type {Row} */ row) => say`${row.symbol} has a deficit`),
+    ...calls ? [say`Margin calls: ${calls}`] : []];
+  return { value: problems.length ? problems.map((text) => html`<span>${text}</span>`) : 0, needsCare: problems.length > 0 };
+}
+
 /** @type {() => Tile[]} */
 function tiles() {
   const midnight = Date.now() - Date.now() % DAY_MS;
@@ -43,13 +52,14 @@ function tiles() {
   return [
     { title: say`Withdrawals to approve`, view: 'payments', read: async () => open((await withdrawals).to_approve) },
     { title: say`Withdrawals to pay`, view: 'payments',
-      read: async () => open(pendingWithdrawals(await payments, await withdrawals).filter((row) => row.isByHand && !row.isHeld)) },
+      read: async () => open(pendingWithdrawals(await payments, await withdrawals).filter((row) => row.isByHand && !row.isHeld && !row.blocked)) },
     { title: say`Deposits to check`, view: 'payments',
       read: async () => open((await payments).open_deposits.filter((/** @type {Row} */ row) => row.deposit_status !== 'PENDING')) },
     { title: say`Open bookings`, view: 'bank', read: async () => waiting(await get('admin/bank-bookings')) },
     { title: say`Proposals`, view: 'proposals', read: async () => open(await get('admin/proposals')) },
     { title: say`Wallet problems`, view: 'payments',
       read: async () => open((await get('admin/wallets')).filter((/** @type {Row} */ row) => row.network_state !== 'OPEN')) },
+    { title: say`Problems of perpetuals`, view: 'perpetuals', read: async () => perpetuals(await get('admin/perpetuals')) },
     { title: say`Cluster`, view: 'cluster', read: async () => health(await get('/overview/cluster')) },
     { title: say`Volume today (UTC)`, view: 'reports', read: async () => sums(await report, 'volume') },
     { title: say`Revenue today (UTC)`, view: 'reports', read: async () => sums(await report, 'revenue') },

@@ -101,6 +101,7 @@ final class PerpetualsSystemTest {
         assertThat(TraderPage.orders(page)).containsText("– / 89,000");
         look(page, "position");
         page.getByText("Close position").click();
+        page.locator("dialog .main").click();
         assertThat(page.locator(".account")).containsText("You have no open position.");
         page.navigate(exchange.url() + "/#/statements");
         assertThat(page.locator("[data-title='Realised profit']")).hasCount(1);
@@ -128,7 +129,7 @@ final class PerpetualsSystemTest {
         page.locator("dialog .main").click();
         assertThat(page.locator(".account .warning")).hasCount(0);
 
-        page.setViewportSize(390, 844);
+        page.setViewportSize(390, 664);
         page.locator("nav").getByText("Orders").click();
         look(page, "phone-position");
         page.locator("button:text-is('Reduce')").click();
@@ -136,11 +137,13 @@ final class PerpetualsSystemTest {
         page.getByLabel("Type").selectOption("MARKET");
         page.locator("#ticket .shares").getByText("50 %").click();
         look(page, "phone-ticket");
+        assertTrue(page.locator("[name=quantity]").boundingBox().y < page.locator(".send").boundingBox().y);
         page.locator("#send").click();
         page.setViewportSize(1440, 900);
         assertThat(TraderPage.orders(page)).containsText(Pattern.compile("Long0\\.0[45]"));
         assertThat(page.locator(".account")).containsText("Open orders (2)");
         page.getByText("Close position").click();
+        page.locator("dialog .main").click();
         assertThat(page.locator(".account")).containsText("Open orders (0)");
         page.getByText("Profit and funding").click();
         assertThat(TraderPage.orders(page).first()).containsText("Trade-0.0");
@@ -186,6 +189,9 @@ final class PerpetualsSystemTest {
         assertThat(page.locator(".account .warning")).containsText(Pattern.compile(
             "fell below the maintenance margin\\. The mark price was [\\d,.]+ The last step closed 0\\.\\d+ at"));
         look(page, "liquidated");
+        page.getByText("History", new Page.GetByTextOptions().setExact(true)).click();
+        assertThat(TraderPage.orders(page).first()).containsText("Liquidation");
+        look(page, "liquidation-in-history");
         assertEquals(List.of(), chromium.closePages());
     }
 

@@ -136,7 +136,9 @@ public final class OverviewResource {
         final List<TransferRow> rows = history.transfers().pendingWithdrawals(0, ROWS_MAX, needsApproval);
         final Map<UUID, String> names = overview.usernames(rows.stream().map(row -> row.userId()).toList());
         final Map<Long, List<String>> approvers = overview.approvers(rows.stream().map(row -> row.withdrawalId()).toList());
+        final Map<Long, Person> people = overview.people(rows.stream().map(TransferRow::accountId).toList());
         return rows.stream().map(row -> new Waiting(Withdrawal.of(catalogue, row), names.get(row.userId()),
+            people.containsKey(row.accountId()) && people.get(row.accountId()).blocked(),
             approvers.getOrDefault(row.withdrawalId(), List.of()))).toList();
     }
 
@@ -156,7 +158,7 @@ public final class OverviewResource {
             user.userId(), user.username(), user.accountId(), user.blocked() || user.tradingBlocked(), user.tradingBlocked());
     }
 
-    record Waiting(@JsonUnwrapped Withdrawal withdrawal, String username, List<String> approvedBy) {
+    record Waiting(@JsonUnwrapped Withdrawal withdrawal, String username, boolean blocked, List<String> approvedBy) {
     }
 
     record LogIn(@JsonUnwrapped Trader trader, @JsonUnwrapped SecurityResource.Session session) {
