@@ -8,6 +8,7 @@
   <name>Bourse: matching engine</name>
   <properties>
     <is.internal>false</is.internal>
+    <maven.compiler.release>21</maven.compiler.release>
     <test.short.flags>-XX:+UseSerialGC</test.short.flags>
     <forkCount>2</forkCount>
   </properties>

@@ -26,6 +26,7 @@ import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -183,8 +184,19 @@ final class ClientLibrariesTest {
     @Test
     void shouldMatchWithTheExampleOfTheEngine() throws IOException {
         assumeThere(isOnPath("mvn"), "engine", "mvn is not there");
-        final ReadmeProject project = new ReadmeProject("engine", 25, folder.resolve("engine-example"));
-        assertEquals("3 lots at 100 ticks", Shell.run(project.command(List.of()).toArray(String[]::new)));
+        final ReadmeProject project = new ReadmeProject("engine", 21, folder.resolve("engine-example"));
+        assertEquals("0.3 BTC at 60000\n[Level[price=60000, quantity=0.2]]", run(project, "Example"));
+        assertEquals("3 lots at 100 ticks", run(project, "Plain"));
+
+        final Path data = Files.createDirectory(folder.resolve("journal"));
+        run(project, "Recovery", data.toString(), "alice sell 5 100", "alice sell 1 100.001", "bob buy 2 100");
+        Files.writeString(data.resolve("journal"), "bob buy 3 1", StandardOpenOption.APPEND);
+        assertEquals("FILLED\nDepth[bids=[], asks=[Level[price=100, quantity=2]]]",
+            run(project, "Recovery", data.toString(), "bob buy 1 100"));
+    }
+
+    private static String run(final ReadmeProject project, final String program, final String... arguments) {
+        return Shell.run(project.command(program, List.of(), arguments).toArray(String[]::new));
     }
 
     /** This client was written from docs/clients/binary-protocol.md alone, which shows that the document is sufficient. */

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ReadmeProject {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final List<String> LIBRARIES = List.of("sbe-schema", "trading-client", "engine");
+    private static final Pattern PROGRAM = Pattern.compile("```java\n(.*?public class (\\w+).*?)```", Pattern.DOTALL);
     private static final String POM = """
         <project>
           <modelVersion>4.0.0</modelVersion>
@@ -38,7 +40,9 @@ final class ReadmeProject {
     ReadmeProject(final String module, final int javaRelease, final Path folder) throws IOException {
         final String readme = Files.readString(ROOT.resolve(module).resolve("README.md"));
         final Path sources = Files.createDirectories(folder.resolve("src/main/java"));
-        Files.writeString(sources.resolve("Example.java"), block(readme, "java"));
+        for (final MatchResult program : PROGRAM.matcher(readme).results().toList()) {
+            Files.writeString(sources.resolve(program.group(2) + ".java"), program.group(1));
+        }
         final Path pom = Files.writeString(folder.resolve("pom.xml"), POM.formatted(javaRelease, block(readme, "xml")));
         Shell.run("env", "JAVA_HOME=" + System.getProperty("java.home"), "MAVEN_OPTS=" + QuickStarts.OPTIONS, "mvn", "-q", "-f",
             pom.toString(), "-Dmaven.repo.local=" + repository(folder.resolve("repository")), "compile",
@@ -55,10 +59,15 @@ final class ReadmeProject {
 
     /** The command that runs the example. */
     List<String> command(final List<String> jvmOptions, final String... arguments) {
+        return command("Example", jvmOptions, arguments);
+    }
+
+    /** The same for another program of the README. */
+    List<String> command(final String program, final List<String> jvmOptions, final String... arguments) {
         final List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-cp", target.resolve("classes") + File.pathSeparator + target.resolve("dependency/*")));
         command.addAll(jvmOptions);
-        command.add("Example");
+        command.add(program);
         command.addAll(List.of(arguments));
         return command;
     }
