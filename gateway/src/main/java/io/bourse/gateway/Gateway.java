@@ -356,6 +356,9 @@ public final class Gateway implements AutoCloseable {
         if (options.fixPort() >= 0) {
             files.put(Dictionary.PATH, WebPages.file(Dictionary.PATH, Dictionary.xml()));
         }
+        if (options.binaryPort() >= 0) {
+            files.put(BinaryServer.SCHEMA_PATH, WebPages.file(BinaryServer.SCHEMA_PATH, BinaryServer.schema()));
+        }
         return files;
     }
 

@@ -325,6 +325,7 @@ final class PerpetualsTest {
     }
 
     private void enterBinaryList() throws Exception {
+        assertTrue(ok(TestExchange.client(gateway.port()).get("/sbe/bourse-trading.xml")).body().contains("NewOrderList"));
         try (PolledClient polled = new PolledClient(user, gateway.binaryPort())) {
             polled.awaitAnswers();
             final NewOrderListEncoder.OrdersEncoder orders =

@@ -10,11 +10,17 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.FastThreadLocal;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /** Listens for clients of the binary protocol and holds the shared state of their connections. */
 public final class BinaryServer implements AutoCloseable {
+    /** Where a gateway with a binary port serves the schema of its protocol. */
+    public static final String SCHEMA_PATH = "/sbe/bourse-trading.xml";
+
     private static final long TIMESTAMP_REACH_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final FastThreadLocal<RequestAdapter> adapters;
@@ -52,6 +58,15 @@ public final class BinaryServer implements AutoCloseable {
         };
         port = clients.listen(loops, address, "--binary-port", connectionsPerAddressMax, tls,
             child -> child.pipeline().addLast(new BinarySession(this, adapters.get())));
+    }
+
+    /** The schema from which clients in other languages generate their codecs. */
+    public static byte[] schema() {
+        try (InputStream xml = BinaryServer.class.getResourceAsStream("/bourse-trading.xml")) {
+            return xml.readAllBytes();
+        } catch (final IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     /** TCP port of the server. */

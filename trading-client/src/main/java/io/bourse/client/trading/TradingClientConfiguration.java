@@ -76,6 +76,24 @@ public record TradingClientConfiguration(
             gateways, apiKey, apiSecret, sessionId, nextReport, heartbeatMs, disconnectGraceMs, sslContext, timeoutMs);
     }
 
+    /** Returns a copy with another {@link #heartbeatMs}. */
+    public TradingClientConfiguration withHeartbeatMs(final int intervalMs) {
+        return new TradingClientConfiguration(
+            gateways, apiKey, apiSecret, sessionId, nextReport, intervalMs, disconnectGraceMs, sslContext, requestTimeoutMs);
+    }
+
+    /** Returns a copy with another {@link #disconnectGraceMs}. */
+    public TradingClientConfiguration withDisconnectGraceMs(final int graceMs) {
+        return new TradingClientConfiguration(
+            gateways, apiKey, apiSecret, sessionId, nextReport, heartbeatMs, graceMs, sslContext, requestTimeoutMs);
+    }
+
+    /** Returns a copy with another {@link #sslContext}. */
+    public TradingClientConfiguration withSslContext(final SSLContext context) {
+        return new TradingClientConfiguration(
+            gateways, apiKey, apiSecret, sessionId, nextReport, heartbeatMs, disconnectGraceMs, context, requestTimeoutMs);
+    }
+
     /** Does not contain the secret. */
     @Override
     public String toString() {
