@@ -62,7 +62,7 @@ final class Deleveraging {
      * therefore keeps its principal, and the fund bears the rest.
      */
     private static long withinGain(final Position holder, final Position debtor, final long wantedTicks) {
-        final long gapTicks = holder.filledNs <= debtor.safeNs ? debtor.recentLossTicks() : 0;
+        final long gapTicks = holder.filledNs <= debtor.safeNs() ? debtor.recentLossTicks() : 0;
         final long gainTicks = Math.max(gapTicks, holder.profit() / (Math.abs(holder.lots) * holder.market.unit));
         return holder.better(wantedTicks, holder.worseBy(holder.market.markTicks(), gainTicks));
     }

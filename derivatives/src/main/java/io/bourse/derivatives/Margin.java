@@ -80,8 +80,7 @@ final class Margin {
         }
         distress.begin();
         for (Position it = first(); it != null; it = after(it)) {
-            it.safeTicks = it.market.prices.formerMarkTicks;
-            it.safeNs = it.market.prices.formerIndexNs;
+            it.setSafe(it.market.prices.formerMarkTicks, it.market.prices.formerIndexNs);
         }
     }
 

@@ -342,7 +342,7 @@ final class PerpetualRecords implements StatePart {
             margin(it.margin);
         }
         if (isGuarded()) {
-            it.safeTicks = field("safeTicks", it.safeTicks);
+            it.setSafe(field("safeTicks", it.safeTicks()), it.safeNs());
             it.notionalMax = field("notionalMax", it.notionalMax);
             final long backstopMax = field("backstopMax", it.backstopMax);
             it.filledNs = field("filledNs", it.filledNs);
@@ -355,8 +355,8 @@ final class PerpetualRecords implements StatePart {
             }
         }
         if (isRevised()) {
-            it.safeNs = field("safeNs", it.safeNs);
-            it.owe(field("owedAmount", it.owedAmount));
+            it.setSafe(it.safeTicks(), field("safeNs", it.safeNs()));
+            it.owe(field("owedAmount", it.owedAmount()));
         }
         if (it.lots != 0 && !it.isFund()) {
             holder(it);

@@ -27,12 +27,8 @@ final class Position {
     int orderCount;
     int fundedRound;
     int holderIndex;
-    /** While its margin is unsafe, the mark price of the second before it became so. */
-    long safeTicks;
-    /** When that mark price was calculated. */
-    long safeNs;
-    /** Its part of the negative equity of its margin, as counted in {@link Market#owedAmount}. */
-    long owedAmount;
+    /** What it has from the last time that its margin was unsafe; null before that. */
+    private Fall fall;
     /** For a master account, the operator's cap on the notional of its family; 0 for none. */
     long notionalMax;
     /** The notional up to which its owner takes liquidated lots; 0 for none. */
@@ -54,6 +50,13 @@ final class Position {
     /** The wake-up price in the direction of its gains, and its place in a {@link Ranking}. Few positions ever need them. */
     IndexedHeap.Entry<Position> gainEntry;
     IndexedHeap.Entry<Position> rankEntry;
+
+    /** Few positions ever need these numbers, so the others do not carry them. */
+    private static final class Fall {
+        private long safeTicks;
+        private long safeNs;
+        private long owedAmount;
+    }
 
     Account account() {
         return wallet.trader.account;
@@ -130,13 +133,44 @@ final class Position {
     }
 
     void owe(final long amount) {
-        market.owedAmount += amount - owedAmount;
-        owedAmount = amount;
+        if (amount != owedAmount()) {
+            market.owedAmount += amount - owedAmount();
+            fall().owedAmount = amount;
+        }
     }
 
     /** What it has lost since its unsafe margin was safe. */
     long recentLoss() {
-        return safeTicks == 0 ? 0 : openLoss(lots, safeTicks);
+        return safeTicks() == 0 ? 0 : openLoss(lots, safeTicks());
+    }
+
+    /** While its margin is unsafe, the mark price of the second before it became so. */
+    long safeTicks() {
+        return fall == null ? 0 : fall.safeTicks;
+    }
+
+    /** When that mark price was calculated. */
+    long safeNs() {
+        return fall == null ? 0 : fall.safeNs;
+    }
+
+    void setSafe(final long ticks, final long timeNs) {
+        if (ticks != safeTicks() || timeNs != safeNs()) {
+            fall().safeTicks = ticks;
+            fall().safeNs = timeNs;
+        }
+    }
+
+    /** Its part of the negative equity of its margin, as counted in {@link Market#owedAmount}. */
+    long owedAmount() {
+        return fall == null ? 0 : fall.owedAmount;
+    }
+
+    private Fall fall() {
+        if (fall == null) {
+            fall = new Fall();
+        }
+        return fall;
     }
 
     long recentLossTicks() {

@@ -226,8 +226,7 @@ final class Positions {
         position.margin = wallet;
         position.leverage = market.terms.defaultLeverage();
         position.fundedRound = market.funding.round;
-        position.safeTicks = 0;
-        position.safeNs = 0;
+        position.setSafe(0, 0);
         position.filledNs = 0;
         position.spent = 0;
         position.notionalMax = 0;
