@@ -138,7 +138,7 @@ final class BankStatementTest {
             statement(file + ":62F:D260102EUR3,5\n-").entries().getFirst());
         assertRefused("closing balance is 1.5", file + ":62F:C260102EUR1,5");
         assertRefused(":62F: is missing", file);
-        assertRefused("in USD", file.replace("EUR", "USD"));
+        assertRefused("in USD", (file + ":62F:D260102EUR3,5").replace("EUR", "USD"));
     }
 
     private static void assertRefused(final String cause, final String file, final String... columns) {

@@ -16,7 +16,8 @@ class DiskSpaceTest {
     @Test
     void shouldKeepTheIndexesOfALargeHistoryUntilTheyAreReplaced() throws Exception {
         final Postgres database = TestPostgres.shared().newEmptyDatabase();
-        final String size = "select pg_indexes_size('trades_1970_01')";
+        final String size = "select sum(pg_relation_size(indexrelid))::bigint from pg_index join pg_class on oid = indexrelid " +
+            "where indrelid = 'trades_1970_01'::regclass and relam = (select oid from pg_am where amname = 'btree')";
         Migrations.migrate(database, "650");
         TestPostgres.execute(database, """
             insert into months values (0); select update_partitions(); alter table trades_1970_01 set (fillfactor = 10);
@@ -33,7 +34,7 @@ class DiskSpaceTest {
         TradeIndexes.replace(database, _ -> { });
 
         assertTrue(count(database, size) < before / 2);
-        assertEquals(4, count(database, "select count(*) from pg_index where indrelid = 'trades'::regclass and indisvalid"));
+        assertEquals(5, count(database, "select count(*) from pg_index where indrelid = 'trades'::regclass and indisvalid"));
     }
 
     @Test
