@@ -29,7 +29,7 @@ final class Backstops {
 
     /** In a full market, an offer displaces the least funded one if that is a token, so empty accounts cannot occupy places. */
     RejectReason offer(final Account account, final Market market, final long notionalMax) {
-        if (!market.isGuarded()) {
+        if (!market.since011()) {
             return RejectReason.MALFORMED;
         }
         if (market.isDelisted()) {
@@ -50,7 +50,7 @@ final class Backstops {
             final Position weakest = Collections.min(market.backstops,
                 Comparator.comparingLong(it -> funded(it, it.backstopMax)));
             final long weakestAmount = funded(weakest, weakest.backstopMax);
-            final boolean keepsPlace = market.isRevised() && weakestAmount >= market.terms.get(Term.IMPACT_AMOUNT);
+            final boolean keepsPlace = market.since012() && weakestAmount >= market.terms.get(Term.IMPACT_AMOUNT);
             if (keepsPlace || funded(present, notionalMax) <= weakestAmount) {
                 return RejectReason.LIMIT_REACHED;
             }

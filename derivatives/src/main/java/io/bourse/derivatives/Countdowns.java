@@ -23,7 +23,7 @@ final class Countdowns {
     }
 
     RejectReason restart(final Account account, final Market market, final long durationNs) {
-        if (!market.isGuarded()) {
+        if (!market.since011()) {
             return RejectReason.MALFORMED;
         }
         if (durationNs < 0 || durationNs > DURATION_MAX_NS) {

@@ -24,11 +24,11 @@ final class Deficits {
 
     /** Whether negative equity that no fund covers waits for its liquidation, or due work has yet to find out. */
     boolean awaitsLiquidation(final int assetId) {
-        return markets(assetId).anyMatch(market -> isUncovered(market) || market.isGuarded() && isUnderReview(market));
+        return markets(assetId).anyMatch(market -> isUncovered(market) || market.since011() && isUnderReview(market));
     }
 
     private boolean isUncovered(final Market market) {
-        return market.isRevised() ? market.isUncovered() : watch.hasBankrupt(market.assetId());
+        return market.since012() ? market.isUncovered() : watch.hasBankrupt(market.assetId());
     }
 
     /** The markets of an asset whose deficits are shared. */

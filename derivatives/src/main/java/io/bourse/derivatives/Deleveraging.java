@@ -42,7 +42,7 @@ final class Deleveraging {
     private void closeAgainstFirst(
         final Ranking ranking, final Position position, final long wantedLots, final long wantedTicks) {
         final Position holder = ranking.candidates.first();
-        final long priceTicks = position.market.isRevised() ? withinGain(holder, position, wantedTicks) : wantedTicks;
+        final long priceTicks = position.market.since012() ? withinGain(holder, position, wantedTicks) : wantedTicks;
         final long lots = Math.min(wantedLots, Math.abs(holder.lots));
         if (Math.min(holder.margin.equity(), holder.equityAfter(Long.signum(position.lots) * lots, priceTicks)) < 0) {
             ranking.candidates.remove(holder.rankEntry);
@@ -72,7 +72,7 @@ final class Deleveraging {
         if (!position.isFund()) {
             forced.hand(position, market.fund, lots, priceTicks);
         }
-        if (market.fund.margin.equity() < 0 || !market.isGuarded()) {
+        if (market.fund.margin.equity() < 0 || !market.since011()) {
             market.awaitsOperator = true;
             engine.halt(market.instrument);
         }

@@ -110,12 +110,12 @@ final class FillTrials {
         if (lacksOwnMargin) {
             return CloseReason.INSUFFICIENT_MARGIN;
         }
-        final boolean drainsStaleWallet = position.market.isRevised() && position.isIsolated() &&
+        final boolean drainsStaleWallet = position.market.since012() && position.isIsolated() &&
             position.wallet.hasStalePrices() && position.wallet.surplus() < 0;
         if (drainsStaleWallet) {
             return CloseReason.STALE_INDEX;
         }
-        return position.market.isGuarded() ? checkEnlarged(position) : null;
+        return position.market.since011() ? checkEnlarged(position) : null;
     }
 
     /** The check at entry is not enough: limits can be far from the mark, and prices and terms change while an order rests. */

@@ -27,7 +27,7 @@ final class Fills {
         position.hasNewFill = true;
         final boolean isContinued = sign == Long.signum(position.lots);
         remember(position, isContinued ? position.spent + fee - profit : openingFee(position, lots, fee));
-        if (position.market.isGuarded()) {
+        if (position.market.since011()) {
             position.realised = Math.clamp(position.realised + profit, -Terms.VALUE_MAX, Terms.VALUE_MAX);
         }
         journal.onFill(cause, position, orderId, lots, priceTicks, profit, fee);
@@ -110,7 +110,7 @@ final class Fills {
         if (sharesMoney(position)) {
             // A sale below the mark opens a short that is larger than its price says.
             final long notional = Math.abs(value) +
-                (lots < 0 && position.market.isGuarded() ? position.openLoss(lots, priceTicks) : 0);
+                (lots < 0 && position.market.since011() ? position.openLoss(lots, priceTicks) : 0);
             moveToIsolated(position, Math.ceilDiv(notional, position.leverage) + position.openLoss(lots, priceTicks) + fee);
         }
         position.margin.balance -= fee;
@@ -133,7 +133,7 @@ final class Fills {
     }
 
     private void remember(final Position position, final long spent) {
-        if (position.market.isGuarded()) {
+        if (position.market.since011()) {
             position.filledNs = engine.timestampNs();
             position.spent = Math.clamp(spent, -Terms.VALUE_MAX, Terms.VALUE_MAX);
         }

@@ -34,7 +34,7 @@ final class ForcedFills {
         final int costBefore = cost;
         final long tradedLots = orders.force(position.account(), position.market.instrument, position.closingSide(), limitTicks,
             lots);
-        if (position.market.isGuarded()) {
+        if (position.market.since011()) {
             // Makers that expire are work too.
             cost = Math.max(cost, costBefore + (int) (orderCount - engine.openOrderCount()));
         }
@@ -70,7 +70,7 @@ final class ForcedFills {
     /** Closes a position of a delisted market. Its part of a deficit must not be left to the other markets of its wallet. */
     void settle(final Position position) {
         final Market market = position.market;
-        if (market.isGuarded() && position.margin.equity() < 0) {
+        if (market.since011() && position.margin.equity() < 0) {
             position.margin.beginDistress();
             insure(position, -position.equityShare());
         }
@@ -84,7 +84,7 @@ final class ForcedFills {
         if (position.orderCount == 0) {
             return;
         }
-        if (position.market.isGuarded()) {
+        if (position.market.since011()) {
             cost += orders.cancelUnprotective(position.account(), position.market.instrument);
         } else {
             cost += orders.cancelAll(position.account(), position.market.instrument);
@@ -93,7 +93,7 @@ final class ForcedFills {
 
     /** Gives a customer an order for a fill outside the book, and returns its id; 0 for the fund and under the rules of 0.10. */
     private long report(final PositionChange.Cause cause, final Position position, final long lots, final long priceTicks) {
-        if (position.isFund() || !position.market.isGuarded()) {
+        if (position.isFund() || !position.market.since011()) {
             return 0;
         }
         final int flags = cause == PositionChange.Cause.INSURANCE ? 0 : OrderFlags.REDUCE_ONLY;

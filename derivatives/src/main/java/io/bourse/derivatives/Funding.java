@@ -46,7 +46,7 @@ final class Funding {
         round++;
         rate = nextRate(market, nextRoundNs);
         markTicks = market.markTicks();
-        final boolean isFundExempt = market.isGuarded() && Long.signum(market.fund.lots) * rate > 0;
+        final boolean isFundExempt = market.since011() && Long.signum(market.fund.lots) * rate > 0;
         unpaidRate = isFundExempt ? Long.signum(rate) * Wide.ceil(Math.abs(rate), Math.abs(market.fund.lots),
             market.openInterestLots) : 0;
     }
@@ -74,7 +74,7 @@ final class Funding {
     /** The rate of the next round, if the market stays open at its mean premium. As at Vega, only open time is charged. */
     long nextRate(final Market market, final long nowNs) {
         final long fullRate = fullRate(market.terms);
-        if (!market.isGuarded()) {
+        if (!market.since011()) {
             return fullRate;
         }
         final long fullCount = intervalNs(market.terms) / SAMPLE_NS;

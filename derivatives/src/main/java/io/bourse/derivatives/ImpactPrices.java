@@ -44,7 +44,7 @@ final class ImpactPrices {
         for (int i = 0; i < IMPACT_LEVELS_MAX && level != OrderBook.NONE; i++) {
             final long perLot = book.priceTicks(level) * market.unit;
             final long wantedLots = Math.ceilDiv(left, perLot);
-            final long levelLots = market.isGuarded() ? rehearseLevel(market, level, wantedLots) : book.totalLots(level);
+            final long levelLots = market.since011() ? rehearseLevel(market, level, wantedLots) : book.totalLots(level);
             if (levelLots >= wantedLots) {
                 final BigInteger atImpact = big(amount).multiply(big(book.priceTicks(level)));
                 final BigInteger atIndex = big(lots).multiply(big(perLot)).add(big(left)).multiply(big(market.prices.indexTicks));

@@ -28,7 +28,7 @@ final class IndexSources {
         }
         final long doubledMedian = sorted[(count - 1) / 2] + sorted[count / 2];
         // Sources that round to neighbouring ticks agree, however coarse the ticks are.
-        final long doubledTolerance = Math.max(market.isGuarded() ? 1 : 0,
+        final long doubledTolerance = Math.max(market.since011() ? 1 : 0,
             market.safeguards.distanceTicks(Safeguard.INDEX_TOLERANCE_BASIS_POINTS, doubledMedian));
         long sum = 0;
         long weight = 0;
@@ -41,7 +41,7 @@ final class IndexSources {
             }
         }
         final long index = count - nearCount > 1 ? Wide.nearest(doubledMedian, 1, 2) : Wide.nearest(sum, 1, weight);
-        if (!market.isRevised()) {
+        if (!market.since012()) {
             return isConfirmedAsRelease011(market, index, nearCount) ? index : DISPUTED;
         }
         if (count == 1) {
@@ -60,7 +60,7 @@ final class IndexSources {
     }
 
     private static boolean isConfirmedAsRelease011(final Market market, final long index, final int nearCount) {
-        return !market.isGuarded() || nearCount > 1 || nearCount == 1 && !isJump(market, market.prices.indexTicks, index, 1);
+        return !market.since011() || nearCount > 1 || nearCount == 1 && !isJump(market, market.prices.indexTicks, index, 1);
     }
 
     boolean isFresh(final Terms terms, final int source, final long nowNs) {

@@ -21,7 +21,7 @@ final class InsuranceFund {
     static void onTakeover(final Market market, final long signedLots) {
         final long heldLots = Long.signum(signedLots) * market.fund.lots;
         final long totalLots = heldLots + Math.abs(signedLots);
-        if (!market.isRevised() || totalLots <= 0) {
+        if (!market.since012() || totalLots <= 0) {
             return;
         }
         final long indexTicks = market.prices.indexTicks;
@@ -34,7 +34,7 @@ final class InsuranceFund {
     static long insuredSaleTicks(final Position position, final long takeoverTicks) {
         final Market market = position.market;
         final long distanceTicks = Math.abs(market.markTicks() - takeoverTicks);
-        if (!market.isRevised()) {
+        if (!market.since012()) {
             return worstTicksAsRelease011(position, distanceTicks);
         }
         return worstTicks(position, Math.max(market.discountTicks(), position.recentLossTicks()));
@@ -47,7 +47,7 @@ final class InsuranceFund {
     private static long ownSaleTicks(final Market market) {
         final Position fund = market.fund;
         final long profitTicks = fund.profit() / (Math.abs(fund.lots) * market.unit);
-        if (!market.isRevised()) {
+        if (!market.since012()) {
             return worstTicksAsRelease011(fund, Math.abs(profitTicks));
         }
         if (market.fundIndexTicks == 0) {
@@ -66,7 +66,7 @@ final class InsuranceFund {
         final Market market = position.market;
         final long usualTicks = market.markTicks() * market.terms.get(Term.FUND_SALE_BASIS_POINTS) / Wide.BASIS_POINTS;
 
-        final long rangeTicks = market.isGuarded() ?
+        final long rangeTicks = market.since011() ?
             market.safeguards.distanceTicks(Safeguard.FUND_RANGE_BASIS_POINTS, market.markTicks()) : 0;
         return position.worseBy(market.markTicks(), Math.max(usualTicks, Math.min(movedTicks, rangeTicks)));
     }

@@ -62,7 +62,7 @@ final class Journal {
         change.lots = position.lots;
         change.cost = position.cost;
         change.realised = position.realised;
-        change.breakEvenValue = position.market.isGuarded() ? position.breakEvenValue() : position.cost;
+        change.breakEvenValue = position.market.since011() ? position.breakEvenValue() : position.cost;
         change.markTicks = position.market.markTicks();
         change.maintenance = position.maintenance();
         change.leverage = position.leverage;

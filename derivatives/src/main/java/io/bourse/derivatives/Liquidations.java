@@ -27,7 +27,7 @@ final class Liquidations {
     static Position candidate(final Margin margin) {
         Position largest = null;
         for (Position it = margin.first(); it != null; it = margin.after(it)) {
-            final boolean mustWait = it.market.isGuarded() ? it.market.awaitsFirstIndex() : margin.hasStalePrices();
+            final boolean mustWait = it.market.since011() ? it.market.awaitsFirstIndex() : margin.hasStalePrices();
             if (it.market.liquidates(margin) && !mustWait && (largest == null || it.maintenance() > largest.maintenance())) {
                 largest = it;
             }
@@ -47,7 +47,7 @@ final class Liquidations {
                 forced.cancelOrders(it);
             }
         }
-        if (position.market.isGuarded()) {
+        if (position.market.since011()) {
             liquidatePaced(position, budget, nowNs);
         } else {
             liquidateAsRelease010(position, budget);
@@ -91,7 +91,7 @@ final class Liquidations {
         final long roomLots = InsuranceFund.roomLots(position);
         forced.prepare(bankruptcyTicks, guaranteedTicks);
         // An order with a worse price than a takeover comes after the fund and the backstop makers, but it ends the waiting.
-        final long firstTicks = market.isRevised() ? takeoverTicks : guaranteedTicks;
+        final long firstTicks = market.since012() ? takeoverTicks : guaranteedTicks;
         if (meetsOrder(position, firstTicks)) {
             forced.offer(position, firstTicks, lots);
         } else if (isSolvent && mayWait && !meetsOrder(position, guaranteedTicks)) {
@@ -99,7 +99,7 @@ final class Liquidations {
         } else if (isAffordable && roomLots > 0) {
             forced.hand(position, market.fund, Math.min(lots, roomLots), takeoverTicks);
         } else {
-            final long lastTicks = market.isRevised() ? position.worse(saleTicks, guaranteedTicks) : saleTicks;
+            final long lastTicks = market.since012() ? position.worse(saleTicks, guaranteedTicks) : saleTicks;
             closeBeyondFund(position, lots, lastTicks, isSolvent ? takeoverTicks : position.better(markTicks, insuredTicks),
                 isAffordable && mayWait, budget);
         }

@@ -113,7 +113,7 @@ final class Margin {
     long firmEquity() {
         long equity = balance;
         for (Position it = first(); it != null; it = after(it)) {
-            equity += it.profit() - it.owedFunding() - (it.market.isGuarded() ? it.doubtful() : 0);
+            equity += it.profit() - it.owedFunding() - (it.market.since011() ? it.doubtful() : 0);
         }
         return equity;
     }

@@ -100,7 +100,7 @@ final class MarginCommands {
         if (rise > Math.max(0, position.wallet.available())) {
             return RejectReason.INSUFFICIENT_MARGIN;
         }
-        final long addition = market.isRevised() && leverage < position.leverage ? shortfall(position, leverage) : 0;
+        final long addition = market.since012() && leverage < position.leverage ? shortfall(position, leverage) : 0;
         final RejectReason unpaid = addition == 0 ? null : checkRemoval(position.wallet, addition + Math.max(0, rise));
         if (unpaid != null) {
             return unpaid;
@@ -218,11 +218,11 @@ final class MarginCommands {
 
     /** A stale position of the wallet may need the money, so an isolated position then gets only what it needs itself. */
     private static RejectReason checkAddition(final Position position, final long amount) {
-        if (!position.market.isGuarded()) {
+        if (!position.market.since011()) {
             return checkRemoval(position.wallet, amount);
         }
         final long freeAmount = Math.max(position.wallet.available(), shortfall(position, position.leverage));
-        if (position.market.isRevised() && position.wallet.hasStalePrices() && amount > freeAmount) {
+        if (position.market.since012() && position.wallet.hasStalePrices() && amount > freeAmount) {
             return RejectReason.STALE_INDEX;
         }
         return amount > position.wallet.withdrawable() ? RejectReason.INSUFFICIENT_MARGIN : null;

@@ -40,10 +40,10 @@ final class MarkPrice {
     /** Calculates the prices of a new second, unless they are stale. */
     void update(final Market market, final OrderBook book, final long nowNs) {
         final long index = sources.index(market, nowNs);
-        if (market.isGuarded()) {
+        if (market.since011()) {
             formerMarkTicks = markTicks;
         }
-        if (market.isRevised()) {
+        if (market.since012()) {
             formerIndexNs = indexNs;
             isDisputed = index == IndexSources.DISPUTED;
         }
@@ -62,7 +62,7 @@ final class MarkPrice {
             Arrays.fill(doubledBases, 0);
             return;
         }
-        agreedTicks = market.isRevised() ? index : 0;
+        agreedTicks = market.since012() ? index : 0;
         if (freshSinceNs == 0) {
             freshSinceNs = nowNs;
         }
@@ -95,7 +95,7 @@ final class MarkPrice {
         if (market.approvedTicks != 0) {
             return market.approvedTicks;
         }
-        if (market.isGuarded() && !market.isReduceOnly) {
+        if (market.since011() && !market.isReduceOnly) {
             return indexTicks;
         }
         long sum = 0;
@@ -107,7 +107,7 @@ final class MarkPrice {
             }
         }
         if (count == 0) {
-            return market.isGuarded() ? indexTicks : markTicks;
+            return market.since011() ? indexTicks : markTicks;
         }
         return Wide.nearest(sum, 1, count);
     }
@@ -119,7 +119,7 @@ final class MarkPrice {
 
     private void remember(final Market market, final long nowNs) {
         sampleIndex(TimeUnit.NANOSECONDS.toMinutes(nowNs));
-        if (market.isGuarded()) {
+        if (market.since011()) {
             indexNs = nowNs;
             recent.add(indexTicks, nowNs);
         }

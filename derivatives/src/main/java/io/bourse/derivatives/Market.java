@@ -80,18 +80,18 @@ final class Market {
     }
 
     /** Whether the rules of 0.11 are in force. Under earlier ones, none of the state that came with them may change. */
-    boolean isGuarded() {
+    boolean since011() {
         return engine.since(RuleLevel.V0_11);
     }
 
     /** The same for the rules of 0.12. */
-    boolean isRevised() {
+    boolean since012() {
         return engine.since(RuleLevel.V0_12);
     }
 
     void configure(final Terms newTerms, final Safeguards newSafeguards) {
         terms = newTerms;
-        safeguards = isGuarded() ? newSafeguards : Safeguards.inherited(newTerms);
+        safeguards = since011() ? newSafeguards : Safeguards.inherited(newTerms);
     }
 
     OrderBook book() {
@@ -122,11 +122,11 @@ final class Market {
     void reopen(final long nowNs) {
         final long durationNs = safeguards.durationNs(Safeguard.REOPEN_MS);
         final boolean isDue = isTrading() && !prices.isStale && nowNs >= reopeningNs + durationNs + REOPENING_GAP_NS;
-        if (isRevised() && !isDue) {
+        if (since012() && !isDue) {
             return;
         }
-        reopenedNs = isGuarded() && openInterestLots > 0 && durationNs > 0 ? nowNs + durationNs : 0;
-        reopeningNs = isRevised() && reopenedNs != 0 ? nowNs : 0;
+        reopenedNs = since011() && openInterestLots > 0 && durationNs > 0 ? nowNs + durationNs : 0;
+        reopeningNs = since012() && reopenedNs != 0 ? nowNs : 0;
     }
 
     /** Stops on the mark price wait for the first half of a reopening, so they come after quotes and before liquidations. */

@@ -32,7 +32,7 @@ final class OrderChecks {
         }
         final Market market = positions.market(it.instrument.instrumentId());
         final Position position = positions.peek(it.account.accountId(), market);
-        final boolean onlyCloses = market.isGuarded() && it.lots <= position.closableLots(it.side);
+        final boolean onlyCloses = market.since011() && it.lots <= position.closableLots(it.side);
         if (isInLiquidation(position, it, onlyCloses)) {
             return RejectReason.IN_LIQUIDATION;
         }
@@ -66,7 +66,7 @@ final class OrderChecks {
 
     /** The owner of an unsafe margin may still close lots, as long as there is equity to save. */
     private boolean isInLiquidation(final Position position, final OrderIntent it, final boolean onlyCloses) {
-        if (!position.market.isGuarded()) {
+        if (!position.market.since011()) {
             return watch.isLiquidating(position);
         }
         if (OrderFlags.onlyReduces(it.flags)) {
@@ -78,7 +78,7 @@ final class OrderChecks {
 
     private RejectReason checkExposure(final Position position, final OrderIntent it) {
         final Market market = position.market;
-        final long priceTicks = it.isMarket && market.isGuarded() ? expectedTicks(market, it) : it.priceTicks;
+        final long priceTicks = it.isMarket && market.since011() ? expectedTicks(market, it) : it.priceTicks;
         final long freed = it.original != null && counts(it.original) ? it.original.priceTicks() * it.original.remainingLots() :
             0;
         final long added = (priceTicks * it.lots - freed) * market.unit;
@@ -88,13 +88,13 @@ final class OrderChecks {
         final long openLoss = position.openLoss(buys ? it.lots : -it.lots, priceTicks);
         if (after <= before) {
             // Orders on the other side cover its margin, but not its loss.
-            final boolean opensAtLoss = openLoss > 0 && market.isGuarded() && position.closableLots(it.side) == 0;
+            final boolean opensAtLoss = openLoss > 0 && market.since011() && position.closableLots(it.side) == 0;
             return opensAtLoss ? checkAvailable(position, openLoss) : null;
         }
         if (!market.terms.allows(after, position.leverage)) {
             return RejectReason.POSITION_ABOVE_BRACKET;
         }
-        if (market.isGuarded() && !positions.fitsFamily(it.account, position, after)) {
+        if (market.since011() && !positions.fitsFamily(it.account, position, after)) {
             return RejectReason.POSITION_ABOVE_BRACKET;
         }
         final long rise = Math.ceilDiv(after, position.leverage) - Math.ceilDiv(before, position.leverage);

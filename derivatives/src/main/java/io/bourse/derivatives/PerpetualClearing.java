@@ -62,7 +62,7 @@ final class PerpetualClearing implements Margining {
     public void reserve(final Order order, final long amount) {
         if (amount != 0 && OrderChecks.counts(order)) {
             addOpenValue(order, amount);
-        } else if (OrderFlags.onlyReduces(order.flags()) && positions.market(order.instrumentId()).isGuarded()) {
+        } else if (OrderFlags.onlyReduces(order.flags()) && positions.market(order.instrumentId()).since011()) {
             // A new or amended order may displace those that are further away.
             watch.touch(position(order).wallet.trader);
         }
@@ -85,7 +85,7 @@ final class PerpetualClearing implements Margining {
         final Position taker = position(trade.taker);
         final Market market = taker.market;
         book(trade, position(trade.maker), taker);
-        if (market.isRevised() && trade.priceTicks == market.instrument.lastTradePriceTicks()) {
+        if (market.since012() && trade.priceTicks == market.instrument.lastTradePriceTicks()) {
             market.tradedNs = engine.timestampNs();
         }
         // The clearing account can lack the fees only while there is a deficit, which they then help to cover.
@@ -118,7 +118,7 @@ final class PerpetualClearing implements Margining {
     @Override
     public boolean hasRecentTrade(final Instrument instrument) {
         final Market market = positions.market(instrument.instrumentId());
-        return !market.isRevised() || engine.timestampNs() - market.tradedNs < RECENT_TRADE_NS;
+        return !market.since012() || engine.timestampNs() - market.tradedNs < RECENT_TRADE_NS;
     }
 
     @Override
@@ -252,7 +252,7 @@ final class PerpetualClearing implements Margining {
     }
 
     private static boolean isOwn(final Position maker, final Position taker) {
-        return maker == taker && maker.market.isGuarded();
+        return maker == taker && maker.market.since011();
     }
 
     private Margining.Verdict verdict(final Trade trade, final Position maker, final Position taker) {

@@ -63,7 +63,7 @@ final class PerpetualRecords implements StatePart {
             begin(Type.STOP, "orderId", stop.orderId);
             out.field("priceTicks", stop.priceTicks);
             out.field("dueNs", stop.entry.key());
-            if (isRevised()) {
+            if (since012()) {
                 out.field("step", stop.step);
             }
         }
@@ -86,7 +86,7 @@ final class PerpetualRecords implements StatePart {
     private void writeMarket(final Market market) {
         begin(Type.TERMS, "instrumentId", market.instrumentId);
         writeTerms(market.terms);
-        if (isGuarded()) {
+        if (since011()) {
             writeSafeguards(market.safeguards);
         }
         if (market.announced != null) {
@@ -109,7 +109,7 @@ final class PerpetualRecords implements StatePart {
                 work();
             }
             case TERMS -> readMarket();
-            case STOP -> work.stops.add(in.next(), in.next(), in.next(), isRevised() ? in.nextInt() : RestingStops.STEPS);
+            case STOP -> work.stops.add(in.next(), in.next(), in.next(), since012() ? in.nextInt() : RestingStops.STEPS);
             case MARKET -> market(nextMarket());
             case WALLET -> margin(positions.openWallet(in.nextAccount(), in.nextInt()));
             default -> position(positions.open(in.nextAccount(), nextMarket()));
@@ -195,7 +195,7 @@ final class PerpetualRecords implements StatePart {
         require(instrument != null, "an instrument is not known");
         final Terms terms = readTerms();
         final Market market = markets.add(instrument, terms, Safeguards.inherited(terms));
-        if (isGuarded()) {
+        if (since011()) {
             market.safeguards = readSafeguards();
         }
         if (in.remainingFields() > 0) {
@@ -228,11 +228,11 @@ final class PerpetualRecords implements StatePart {
         ranking(it.shorts);
         funding(it.funding);
         prices(it.prices);
-        if (isGuarded()) {
+        if (since011()) {
             controls(it);
             recent(it.prices.recent);
         }
-        if (isRevised()) {
+        if (since012()) {
             it.reopeningNs = field("reopeningNs", it.reopeningNs);
             it.tradedNs = field("tradedNs", it.tradedNs);
             it.fundIndexTicks = field("fundIndexTicks", it.fundIndexTicks);
@@ -300,7 +300,7 @@ final class PerpetualRecords implements StatePart {
         place("isQueued", it, watch.queue);
         place("isPaused", it, watch.paused);
         place("isRetried", it, watch.retried);
-        if (isGuarded()) {
+        if (since011()) {
             distress(it);
         }
     }
@@ -341,7 +341,7 @@ final class PerpetualRecords implements StatePart {
         if (isIsolated) {
             margin(it.margin);
         }
-        if (isGuarded()) {
+        if (since011()) {
             it.setSafe(field("safeTicks", it.safeTicks()), it.safeNs());
             it.notionalMax = field("notionalMax", it.notionalMax);
             final long backstopMax = field("backstopMax", it.backstopMax);
@@ -354,7 +354,7 @@ final class PerpetualRecords implements StatePart {
                 work.countdowns.set(it, countdownNs);
             }
         }
-        if (isRevised()) {
+        if (since012()) {
             it.setSafe(it.safeTicks(), field("safeNs", it.safeNs()));
             it.owe(field("owedAmount", it.owedAmount()));
         }
@@ -422,11 +422,11 @@ final class PerpetualRecords implements StatePart {
         }
     }
 
-    private boolean isGuarded() {
+    private boolean since011() {
         return since(RuleLevel.V0_11);
     }
 
-    private boolean isRevised() {
+    private boolean since012() {
         return since(RuleLevel.V0_12);
     }
 

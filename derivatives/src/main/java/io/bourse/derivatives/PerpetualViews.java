@@ -133,7 +133,7 @@ public final class PerpetualViews {
             it.delistingNs, it.expectedTicks, it.sharesDeficit);
         return new MarketView(it.instrumentId, it.terms, it.markTicks(), it.prices.indexTicks, it.prices.isStale, rates,
             it.openInterestLots, it.holders.size(), fund, it.isInDeficit(), unsafeCount(), controls,
-            it.isGuarded() ? sourcesTicks(it) : List.of());
+            it.since011() ? sourcesTicks(it) : List.of());
     }
 
     private List<Long> sourcesTicks(final Market market) {

@@ -129,7 +129,7 @@ final class Position {
 
     /** While its price is unknown it gets no leverage, so the rest of its value backs nothing else. */
     long unleveraged() {
-        return market.isRevised() && market.prices.isUnknown() ? notional() - positionMargin() : 0;
+        return market.since012() && market.prices.isUnknown() ? notional() - positionMargin() : 0;
     }
 
     void owe(final long amount) {

@@ -63,7 +63,7 @@ final class ReducingOrders {
         if (it.original != null && isListed(it.original)) {
             return true;
         }
-        final int extra = it.isWaiting && position.market.isGuarded() ? Position.RESERVED_FOR_STOPS : 0;
+        final int extra = it.isWaiting && position.market.since011() ? Position.RESERVED_FOR_STOPS : 0;
         return position.reducingOrderCount() < Position.REDUCING_ORDERS_MAX + extra;
     }
 
@@ -114,7 +114,7 @@ final class ReducingOrders {
 
     /** Whether an order keeps its lots against a newer one at a price. As at Binance, the price that trades first wins. */
     private static boolean goesBefore(final Position position, final Order order, final long priceTicks) {
-        return !position.market.isGuarded() || position.better(order.priceTicks(), priceTicks) == priceTicks;
+        return !position.market.since011() || position.better(order.priceTicks(), priceTicks) == priceTicks;
     }
 
     private long restingLots(final Position position) {

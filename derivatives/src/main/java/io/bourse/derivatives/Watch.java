@@ -150,7 +150,7 @@ final class Watch implements Runnable {
 
     private static void countDeficit(final Margin margin) {
         for (Position it = margin.first(); it != null; it = margin.after(it)) {
-            final boolean isCounted = it.market.isRevised() && margin.distress.isBankrupt && !it.isFund();
+            final boolean isCounted = it.market.since012() && margin.distress.isBankrupt && !it.isFund();
             it.owe(isCounted ? Math.max(0, -it.equityShare()) : 0);
         }
     }
@@ -158,7 +158,7 @@ final class Watch implements Runnable {
     /** Only the rules of 0.10 pause a margin without noting its distress. */
     private boolean waitsSinceRelease010(final Margin margin) {
         final boolean isPaused = paused.contains(margin.entry) || retried.contains(margin.entry);
-        return isPaused && !margin.isDistressed() && margin.isUnsafe() && margin.first().market.isGuarded();
+        return isPaused && !margin.isDistressed() && margin.isUnsafe() && margin.first().market.since011();
     }
 
     private void reviewUser(final Margin margin) {
@@ -194,7 +194,7 @@ final class Watch implements Runnable {
     }
 
     private void enqueue(final Margin margin) {
-        if (margin.first().market.isGuarded()) {
+        if (margin.first().market.since011()) {
             margin.beginDistress();
             margin.reviewReprieve();
             setBankrupt(margin, margin.equity() < 0);

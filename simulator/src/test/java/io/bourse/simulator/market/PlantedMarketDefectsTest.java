@@ -52,7 +52,7 @@ final class PlantedMarketDefectsTest {
             case LOSS_IN_OTHER_MARKET -> new Defect("derivatives/Position", "? margin.recentLoss() : 0", "? 0 : 0");
             case NEEDLESS_DELEVERAGING -> new Defect("derivatives/Liquidations", "(meetsOrder(position, saleTicks))", "(false)");
             case UNCOVERED_TRANSFER -> new Defect("derivatives/Deficits", "? market.isUncovered() :", "? false :");
-            case LIQUIDATION_LATE -> new Defect("derivatives/Market", "isRevised() && !isDue", "false");
+            case LIQUIDATION_LATE -> new Defect("derivatives/Market", "since012() && !isDue", "false");
             case MARK_LEFT_BEHIND -> new Defect("derivatives/MarkPrice", "if (!isStale) {",
                 "if (!isStale && (indexTicks == 0 || Math.abs(index - indexTicks) < indexTicks / 10)) {");
             case CANNOT_CLOSE -> new Defect("engine/Matcher", "margins.hasMetEnough(taker, makerCount)",
