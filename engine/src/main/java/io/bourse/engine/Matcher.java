@@ -347,7 +347,7 @@ final class Matcher implements BookListener {
             return order.openStatus();
         }
         lifecycle.expireTaker(order, reason);
-        return OrderStatus.EXPIRED;
+        return reason == CloseReason.SELF_TRADE_PREVENTION ? OrderStatus.EXPIRED_IN_MATCH : OrderStatus.EXPIRED;
     }
 
     /**

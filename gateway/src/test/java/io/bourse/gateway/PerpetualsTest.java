@@ -324,6 +324,18 @@ final class PerpetualsTest {
             fapi(user, "allOrders", "").findValuesAsText("status").stream().sorted().toList());
     }
 
+    @Test
+    void shouldTellOneStatusOfAnOrderThatMeetsItsOwnersExit() {
+        ok(order(user, "side=BUY&price=1000&quantity=5"));
+        ok(order(user, "side=SELL&price=999&quantity=5&reduce_only=true"));
+
+        final RestClient.Answer response = ok(order(user, "side=BUY&price=999&quantity=1"));
+
+        assertEquals("EXPIRED_IN_MATCH", response.text("order_status"));
+        assertEquals(response.text("order_status"),
+            fapi(user, "order", "&orderId=" + response.text("order_id")).path("status").asText());
+    }
+
     private void enterBinaryList() throws Exception {
         assertTrue(ok(TestExchange.client(gateway.port()).get("/sbe/bourse-trading.xml")).body().contains("NewOrderList"));
         try (PolledClient polled = new PolledClient(user, gateway.binaryPort())) {
