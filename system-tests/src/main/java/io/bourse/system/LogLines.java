@@ -106,6 +106,9 @@ final class LogLines {
             "service terminate: logPosition|a component of the member has stopped", FaultKind.POWER_LOSS, FaultKind.DISK_FULL,
             FaultKind.DISK_ERROR),
         new Expected("was not written: its writer has ended with exit code 137", FaultKind.KILL_IN_SNAPSHOT),
+        // A snapshot writer reads its classes from the member's disk, which loses power a moment before the processes end.
+        new Expected("main class io.bourse.node.snapshot.SnapshotWriter|thread \"main\" java.lang.NoClassDefFoundError|" +
+            "was not written: its writer has ended with exit code 1;", FaultKind.POWER_LOSS),
         // With libfiu preloaded, a JVM often fails to start a process, even while no fault is enabled.
         new Expected("was not written: Cannot run program .* error: 16 ", FaultKind.DISK_ERROR),
         // A member whose disk has gone finds no room on it either.
