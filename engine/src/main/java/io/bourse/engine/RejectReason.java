@@ -123,7 +123,7 @@ public enum RejectReason {
     DEADLINE_EXCEEDED(75),
     /** Reduce-only, close-position and a trigger on the mark price need a perpetual and a suitable order type. */
     INVALID_ORDER_FLAGS(76),
-    /** A perpetual has no order lists, icebergs or orders by amount, and some rules of spot markets do not apply to it. */
+    /** A perpetual has no icebergs or orders by amount, and some rules of spot markets do not apply to it. */
     NOT_ALLOWED_ON_PERPETUAL(77),
     /** The available margin is too small. Transfer money to the futures wallet, or ask for less. */
     INSUFFICIENT_MARGIN(78),
