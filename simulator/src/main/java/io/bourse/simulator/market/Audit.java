@@ -71,7 +71,10 @@ final class Audit {
         }
         final OrderRequest order = Venue.request(market, -Long.signum(lots), 0);
         order.flags = OrderFlags.REDUCE_ONLY;
-        accept(venue.order(account, order), account, "a reduce-only order");
+        // A liquidation can have closed the position in the step that followed the transfer.
+        if (venue.lots(account, market) != 0) {
+            accept(venue.order(account, order), account, "a reduce-only order");
+        }
     }
 
     /** Tries to move all that an account can spare into an isolated position, where its stale positions cannot reach it. */

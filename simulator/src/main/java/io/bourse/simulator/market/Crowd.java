@@ -15,6 +15,7 @@ import io.bourse.engine.SelfTradePrevention;
 import io.bourse.engine.TimeInForce;
 import io.bourse.simulator.host.Scheduler;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -68,12 +69,13 @@ final class Crowd {
         }
     }
 
-    /** A newcomer takes over the whole position of somebody who has won. */
+    /** A newcomer takes over the whole position of somebody who has won, and leaves after a while. */
     void welcome(final int market, final long trueTicks) {
         final long newcomer = scheduler.pick(Venue.NEWCOMERS);
         final Optional<WalletView> winner = venue.customers().stream().filter(wallet -> wallet.accountId() != Venue.MAKER &&
             wallet.positions().stream().anyMatch(it -> it.instrumentId() == market &&
-                it.lots() * trueTicks - it.cost() > Math.abs(it.cost()) / 10)).findFirst();
+                it.lots() * trueTicks - it.cost() > Math.abs(it.cost()) / 10))
+            .max(Comparator.comparingLong(wallet -> Math.abs(venue.lots(wallet.accountId(), market))));
         if (winner.isPresent() && venue.lots(newcomer, market) == 0) {
             final long lots = venue.lots(winner.get().accountId(), market);
             final OrderRequest leaving = Venue.request(market, -lots, trueTicks);
@@ -83,6 +85,8 @@ final class Crowd {
             venue.cancelAll(newcomer, market);
             venue.order(newcomer, Venue.request(market, lots, trueTicks));
             venue.order(winner.get().accountId(), leaving);
+        } else if (venue.lots(newcomer, market) != 0 && scheduler.chance(0.1)) {
+            venue.order(newcomer, Venue.request(market, -venue.lots(newcomer, market), 0));
         }
     }
 

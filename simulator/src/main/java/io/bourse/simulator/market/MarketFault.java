@@ -11,6 +11,8 @@ enum MarketFault {
     GAP_BESIDE_OUTAGE(true),
     /** A large pair holds a position while the price gaps and the market has no index. */
     GAP_IN_OUTAGE(true),
+    /** A large pair holds a position while the price gaps in a halt, so the winner can leave before the loser is closed. */
+    GAP_IN_HALT(true),
     /** All sources report nonsense for a moment. */
     NONSENSE(true),
     /** An operator halts and opens the market every second. */

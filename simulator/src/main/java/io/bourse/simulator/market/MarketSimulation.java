@@ -94,7 +94,7 @@ public final class MarketSimulation {
         int count = 0;
         for (; count < faultCount && !scheduler.trace().hasViolations(); count++) {
             final MarketFault kind = scheduler.pick(isConstant || scheduler.chance(0.7) ? kinds :
-                List.of(MarketFault.CRASH, MarketFault.GAP));
+                List.of(MarketFault.CRASH, MarketFault.GAP, MarketFault.GAP_IN_HALT));
             final int market = kind.movesIndex ? 1 : scheduler.pick(Venue.MARKETS);
             scheduler.trace().count("fault " + kind);
             scheduler.trace().note(Trace.FAULT, kind + " in market " + market);
@@ -120,6 +120,11 @@ public final class MarketSimulation {
                 crowd.actOnTip(market, price.ticks);
                 endAfter(12, () -> price.move(scheduler.pick(List.of(-0.4, -0.2, 0.3))));
                 yield during(it -> price.workingSources = it, 0, Venue.SOURCES);
+            }
+            case GAP_IN_HALT -> {
+                crowd.actOnTip(market, price.ticks);
+                price.move(scheduler.pick(List.of(-0.2, 0.2)));
+                yield during(it -> venue.setState(market, it), InstrumentState.HALT, InstrumentState.TRADING);
             }
             case NONSENSE -> {
                 // Several such moments in a row would be a price that lasts.

@@ -30,7 +30,7 @@ final class MarketSimulationTest {
         final Set<Finding> missed = EnumSet.of(Finding.MARK_LEFT_BEHIND, Finding.NEWCOMER_PAID, Finding.ENTRY_UNPROTECTED,
             Finding.STOP_MET_ITS_OWNER, Finding.STOP_GAVE_AWAY, Finding.STOP_NOT_TRIGGERED, Finding.FUND_SOLD_CHEAPLY,
             Finding.LIQUIDATION_LATE, Finding.LIQUIDATED_AT_FALSE_PRICE, Finding.STALE_MARGIN_LEFT);
-        missed.removeAll(findings(RuleLevel.V0_11, 0, 100).keySet());
+        missed.removeAll(findings(RuleLevel.V0_11, 0, 200).keySet());
         assertEquals(Set.of(), missed);
     }
 
