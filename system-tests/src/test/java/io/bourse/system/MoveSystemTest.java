@@ -276,7 +276,7 @@ final class MoveSystemTest {
         operator.press("main", operator.translated("Save again"));
         operator.page.selectOption("dialog [name=file_format]", "pain.001.001.09");
         operator.send();
-        assertTrue(Files.readString(operator.page.waitForDownload(operator::confirm).path()).contains("<Nm>=Jörg Müller</Nm>"));
+        assertTrue(Files.readString(operator.page.waitForDownload(operator::confirm).path()).contains("<Nm>Jorg Muller</Nm>"));
         settleNothingWhileARejectionWaits(operator);
         operator.press("main", operator.translated("Settle"));
         operator.send("transaction_id", "SEPA-77");

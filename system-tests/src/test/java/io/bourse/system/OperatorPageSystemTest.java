@@ -203,6 +203,43 @@ final class OperatorPageSystemTest {
         assertEquals(new Desk.Money(Desk.number("350"), Desk.number("0")), new Desk(exchange).money(trader, "USDC"));
     }
 
+    @Test
+    @Tag("gate")
+    void shouldOfferNoPaymentToABlockedCustomer() throws IOException {
+        final RestClient trader = exchange.client(signUp("blake"));
+        final Page page = OperatorPage.asAdmin(chromium, exchange);
+        page.navigate(url + "/#user?id=" + trader.userId());
+        act(panel(page, "User blake"), "Credit a deposit", "asset", "USDC", "quantity", "90", "reference", "payment-of-blake");
+        trader.post("/api/v1/user/withdraw", Map.of("asset", "USDC", "quantity", "50", "address_id",
+            addressWithoutDelay(trader.userId()), "idempotency_key", "out")).ok();
+        act(panel(page, "User blake"), "Block");
+
+        open(page, "Payments");
+
+        final Locator withdrawal = panel(page, "Pending withdrawals").locator("tr:has-text('blake')");
+        for (final int width : List.of(1_440, 390)) {
+            page.setViewportSize(width, 900);
+            assertThat(withdrawal).containsText("the customer is blocked");
+            assertThat(withdrawal.locator("button")).hasText(new String[]{"Reject"});
+            page.screenshot(new Page.ScreenshotOptions().setPath(exchange.data().resolveSibling("blocked-" + width + ".png")));
+        }
+        act(withdrawal, "Reject", "reason", "blocked");
+    }
+
+    @Test
+    void shouldDescribeAProposalWithPercentagesVerbsAndAssets() throws IOException {
+        final Page page = OperatorPage.asAdmin(chromium, exchange);
+
+        assertEquals("Taker fee: 5 %", inWords(page, "markets/A_B/fees?taker_fee_ppm=50000", "lines[0].join(': ')"));
+        assertEquals("Unblock ada", inWords(page, "users/1/block?blocked=false", "sentence"));
+        assertEquals("pay 10 USDC out of the fund", inWords(page, "perpetuals/BTC_USDC-PERP/fund?amount=-10", "lines[0][1]"));
+    }
+
+    private static Object inWords(final Page page, final String request, final String part) {
+        return page.evaluate("async (request) => (await import(new URL('requests.js', document.scripts[0].src).href))" +
+            ".requestInWords(request, new Map([['1', 'ada']]))." + part, "POST /api/v1/admin/" + request);
+    }
+
     /** The address changes at the click, and the browser reports that later. A response can arrive in between. */
     @Test
     void shouldNotDrawAViewWithALateResponseOfThePreviousOne() throws IOException {
