@@ -72,15 +72,30 @@ final class RestingStops {
             return;
         }
         final Market market = positions.market(order.instrumentId());
-        if (positions.peek(order.accountId(), market).closableLots(order.side()) == 0) {
+        final Position position = positions.peek(order.accountId(), market);
+        if (position.closableLots(order.side()) == 0) {
             engine.cut(order, 0);
         } else if (market.isTrading() && market.triggersStops(nowNs)) {
             step = Math.min(step + 1, STEPS);
-            final long centreTicks = market.markTicks();
-            engine.follow(order, centreTicks + (engine.rangeEnd(market.instrument, order.side()) - centreTicks) * step / STEPS);
+            engine.follow(order, limitTicks(market, order, step));
+        } else if (market.since012()) {
+            retreat(position, order, limitTicks(market, order, step));
         }
         if (engine.order(orderId) != null) {
             add(orderId, order.priceTicks(), PerpetualWork.tickAfter(nowNs), step);
+        }
+    }
+
+    private long limitTicks(final Market market, final Order order, final int step) {
+        final long centreTicks = market.markTicks();
+        return centreTicks + (engine.rangeEnd(market.instrument, order.side()) - centreTicks) * step / STEPS;
+    }
+
+    /** A stop that may not trade yet follows only a recovery, so that the first order after a halt does not get an old price. */
+    private void retreat(final Position position, final Order order, final long limitTicks) {
+        final boolean isBetter = position.better(limitTicks, order.priceTicks()) != order.priceTicks();
+        if (isBetter && !Liquidations.meetsOrder(position, limitTicks)) {
+            engine.follow(order, limitTicks);
         }
     }
 }

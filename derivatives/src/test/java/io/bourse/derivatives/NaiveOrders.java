@@ -77,15 +77,18 @@ final class NaiveOrders {
         return true;
     }
 
-    /** Moves a market stop that rests to the end of the range. */
+    /** Moves a market stop that rests towards the end of the range. */
     void follow(final Ticket it) {
         if (!books.tickets.contains(it) || books.closable(it) == 0) {
             books.tickets.remove(it);
             return;
         }
         it.step = Math.min(20, it.step + (it.market.movesStops() ? 1 : 0));
-        final long price = affordable(it, it.market.mark + (it.market.rangeEnd(it.sign) - it.market.mark) * it.step / 20);
-        if (price != it.price && it.market.movesStops() && defect != Defect.STOPS_STAND_STILL) {
+        final long limit = it.market.mark + (it.market.rangeEnd(it.sign) - it.market.mark) * it.step / 20;
+        final long price = affordable(it, limit);
+        final boolean retreats = it.sign * (it.price - limit) > 0 &&
+            books.side(it.market, -it.sign).stream().noneMatch(other -> it.sign * (limit - other.price) >= 0);
+        if (price != it.price && (it.market.movesStops() || retreats) && defect != Defect.STOPS_STAND_STILL) {
             books.tickets.remove(it);
             it.price = price;
             execute(it);

@@ -116,6 +116,19 @@ class TrueCrashTest {
         assertEquals(3_565_00, desk.wallet(1).balance(), 50_00);
     }
 
+    @Test
+    void shouldNotOfferTheOldPriceOfAStopAfterARecoveryInAHalt() {
+        openLong(desk, 20_000_00, 5, 900);
+        ok(desk.order(1, onMark(stop(1, 0, 95_00, 0), 0)));
+        desk.hold(2, 94_00);
+        ok(desk.state(1, InstrumentState.HALT));
+        desk.hold(10, 104_00);
+        ok(desk.state(1, InstrumentState.TRADING));
+        ok(desk.order(MAKER, 1, 900, 100_00));
+        assertEquals(900, desk.lots(1, 1));
+        assertEquals(104_00, desk.orders(1).getFirst().priceTicks(), 1_00);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldNotUseUpAStopInATradeWithItsOwner(final boolean isBidFirst) {
