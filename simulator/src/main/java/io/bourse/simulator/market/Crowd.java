@@ -179,8 +179,10 @@ final class Crowd {
         final long orderId = orders.isEmpty() ? 1 : scheduler.pick(orders).orderId();
         final OrderRequest other = anyOrder(market, trueTicks);
         if (scheduler.chance(0.5)) {
+            venue.amendedOrderId = orderId;
             venue.run(account, it -> venue.engine.amendOrder(it, orderId, ClientOrderId.NONE, other.priceTicks,
                 other.quantityLots));
+            venue.amendedOrderId = 0;
         } else {
             venue.run(account, it -> venue.engine.replaceOrder(it, orderId, ClientOrderId.NONE, other, 0));
         }

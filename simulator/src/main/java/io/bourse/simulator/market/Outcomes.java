@@ -42,7 +42,6 @@ final class Outcomes implements EngineListener, PerpetualListener {
     private static final long NOTICE_NS = 5 * Venue.SECOND_NS;
     /** A market that opens again within this time has no reopening. */
     private static final long NOTICE_GAP_NS = 72 * Venue.SECOND_NS;
-    private static final long REOPENING_NS = 12 * Venue.SECOND_NS;
     /** What a resting market stop may give away in each second, at the widest price range. */
     private static final double STOP_STEP = 0.05 / 20;
     private static final Set<CloseReason> CHOSEN_ENDS = EnumSet.of(CloseReason.REQUESTED, CloseReason.CANCEL_ALL,
@@ -159,7 +158,7 @@ final class Outcomes implements EngineListener, PerpetualListener {
         final long seconds = (venue.nowNs() - triggeredNs.get(stop.orderId())) / Venue.SECOND_NS;
         final long lossTicks = stop.side() == Side.SELL ? markTicks - priceTicks : priceTicks - markTicks;
         // An auction's trades come before the market is open. Stops of this second may trade before the stop has followed.
-        final boolean hasFollowed = venue.isOpen(market) && venue.nowNs() - openedNs[market] > REOPENING_NS && !venue.isTicking;
+        final boolean hasFollowed = venue.isOpen(market) && !venue.isTicking;
         if (hasFollowed && lossTicks > STOP_STEP * (seconds + 1) * markTicks + 1) {
             findings.accept(Finding.STOP_GAVE_AWAY, "a stop of account " + stop.accountId() + " has traded at " + priceTicks +
                 " after " + seconds + " s, with the mark at " + markTicks);
@@ -195,7 +194,8 @@ final class Outcomes implements EngineListener, PerpetualListener {
         final long doubtful = venue.sum(order.accountId(), order.instrumentId(), it ->
             Math.max(0, it.lots() * it.markTicks() - it.cost()) +
             (venue.market(it.instrumentId()).isStale() ? Math.abs(it.lots()) * it.markTicks() : 0));
-        final boolean hasLostItsMargin = reason == CloseReason.INSUFFICIENT_MARGIN && !order.isWaitingStop() &&
+        final boolean hasRested = !order.isWaitingStop() || order.orderId() == venue.amendedOrderId;
+        final boolean hasLostItsMargin = reason == CloseReason.INSUFFICIENT_MARGIN && hasRested &&
             loss > venue.surplus(order.accountId(), order.instrumentId()) - doubtful;
         if (exposedLots > lotsAhead && !isBankrupt && !hasLostItsMargin) {
             findings.accept(Finding.STOP_VANISHED, "a stop of account " + order.accountId() + " at " + order.priceTicks() +

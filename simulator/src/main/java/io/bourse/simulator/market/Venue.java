@@ -56,6 +56,8 @@ final class Venue {
     Perpetuals perpetuals;
     /** Whether the work of a new second is running. */
     boolean isTicking;
+    /** The order that its owner is amending, or 0. */
+    long amendedOrderId;
 
     private final CommandHeader header = new CommandHeader();
     private final Scheduler scheduler;
