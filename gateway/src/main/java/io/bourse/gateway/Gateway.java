@@ -110,6 +110,18 @@ public final class Gateway implements AutoCloseable {
         return launch(options, () -> LOG.error("the gateway is cut off from the cluster permanently: restart it"));
     }
 
+    /** Starts the gateway of an exchange, which in production refuses the cheap password hash of the tests. */
+    public static Gateway launchRole(final GatewayOptions options) {
+        checkHash(options);
+        return launch(options);
+    }
+
+    private static void checkHash(final GatewayOptions options) {
+        if (options.identity() != Identity.DEMO) {
+            Users.requireRealHash();
+        }
+    }
+
     /** Starts a gateway with an action for the permanent loss of its connection, see {@link AeronConnection#onLost}. */
     static Gateway launch(final GatewayOptions options, final Runnable onLost) {
         return launch(options, gateway -> gateway.openBackends(options, onLost), () -> LOG.error(KindOfExchange.REFUSAL));
@@ -166,6 +178,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private static void run(final GatewayOptions options) {
+        checkHash(options);
         final AtomicBoolean isRefused = new AtomicBoolean();
         final Runnable onLost = () -> Runtime.getRuntime().halt(AeronConnection.EXIT_LOST);
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();

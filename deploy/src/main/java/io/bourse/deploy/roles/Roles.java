@@ -35,7 +35,7 @@ public final class Roles {
     }
 
     public static AutoCloseable gateway(final RoleConfiguration role) {
-        return Gateway.launch(GatewayOptions.parse(role.arguments()));
+        return Gateway.launchRole(GatewayOptions.parse(role.arguments()));
     }
 
     /** Waits for the end of a role and reports the failure. If the role was closed, there is no failure and no report. */

@@ -14,7 +14,8 @@ final class Passwords {
     static final int LENGTH_MAX = 256;
 
     /** Only the test resources of this module have the file, so no option, property or variable can select the cheap hash. */
-    private static final int MEMORY_KIB = Passwords.class.getResource("cheap-hash.txt") == null ? 19 * 1024 : 64;
+    private static final boolean IS_CHEAP = Passwords.class.getResource("cheap-hash.txt") != null;
+    private static final int MEMORY_KIB = IS_CHEAP ? 64 : 19 * 1024;
     private static final int ITERATIONS = 2;
     private static final int PARALLELISM = 1;
     private static final int HASH_LENGTH = 32;
@@ -37,6 +38,13 @@ final class Passwords {
 
     private final Argon2Function argon2 =
         Argon2Function.getInstance(MEMORY_KIB, ITERATIONS, PARALLELISM, HASH_LENGTH, Argon2.ID);
+
+    static void requireRealHash() {
+        if (IS_CHEAP) {
+            throw new IllegalArgumentException("the class path has the tests' file cheap-hash.txt, which makes passwords easy " +
+                "to guess: remove the test classes from the class path");
+        }
+    }
 
     static boolean isUsable(final String hash) {
         final Matcher argon = ARGON2.matcher(standard(hash));

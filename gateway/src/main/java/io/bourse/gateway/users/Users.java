@@ -24,11 +24,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-import static io.bourse.gateway.identity.Access.CUSTODY;
-import static io.bourse.gateway.identity.Access.OPERATE;
-import static io.bourse.gateway.identity.Access.READ;
-import static io.bourse.gateway.identity.Access.WITHDRAW;
-
 /**
  * Users and their credentials. Every call may wait for the cluster, so call it on worker threads; it fails like those of
  * {@link Registry}. Passwords enter the log as argon2id hashes, secrets encrypted with the master key of the instance.
@@ -396,5 +391,10 @@ public final class Users {
 
     private static boolean isPassword(final String text) {
         return !text.isEmpty() && text.length() <= PASSWORD_LENGTH_MAX;
+    }
+
+    /** Throws {@link IllegalArgumentException} if this process would hash passwords as cheaply as the tests do. */
+    public static void requireRealHash() {
+        Passwords.requireRealHash();
     }
 }
