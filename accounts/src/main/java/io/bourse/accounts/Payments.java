@@ -65,12 +65,8 @@ final class Payments {
         final String asset = owners.symbol(it.assetId());
         Refused.require(it.amount() > 0, RejectReason.INVALID_AMOUNT);
         final UUID id = it.idempotencyId();
-        // Release 0.8.0 paid every spelling. Each of these payments can still be repeated.
         if (isUsed(funds, accountId, id)) {
-            move(it, accountId, funds);
-            if (sender != Sender.WALLET || !owners.hasRules(RuleLevel.V0_10)) {
-                references.bind(it, asset, accountId);
-            }
+            repeat(it, sender, accountId, funds);
             return Approval.COMPLETE;
         }
         if (!it.isOfFees()) {
@@ -100,13 +96,26 @@ final class Payments {
         } else if (sender == Sender.STRICT_OPERATOR) {
             countAlone(it, asset);
         }
-        if (waits && owners.hasRules(RuleLevel.V0_10)) {
+        if (waits && !bindsBeforeApproval()) {
             rows.put(new Row.Payee(id, it.userId(), it.isOfFees(), asset, it.reference(), rows.now()));
         } else {
             rows.list(Row.Payee.class, Index.PAYEE.path(id)).forEach(rows::remove);
             references.bind(it, asset, accountId);
         }
         return waits ? Approval.SECOND_OPERATOR_NEEDED : Approval.COMPLETE;
+    }
+
+    /** Release 0.8.0 paid every spelling. Each of these payments can still be repeated. */
+    private void repeat(final Command.Pay it, final Sender sender, final long accountId, final Funds funds) {
+        move(it, accountId, funds);
+        if (sender != Sender.WALLET || bindsBeforeApproval()) {
+            references.bind(it, owners.symbol(it.assetId()), accountId);
+        }
+    }
+
+    /** The rules before 0.10 bind a reference to its user with the first approval, instead of with the payment. */
+    private boolean bindsBeforeApproval() {
+        return !owners.hasRules(RuleLevel.V0_10);
     }
 
     /** The first operator proposes a correction, and another one sends the same again. */
@@ -140,7 +149,7 @@ final class Payments {
     private boolean isFirstForUser(final Command.Pay it, final long accountId, final Funds funds) {
         final UUID id = it.idempotencyId();
         final Reference reference = rows.get(Reference.class, Index.REFERENCE.path(id));
-        if (!owners.hasRules(RuleLevel.V0_10)) {
+        if (bindsBeforeApproval()) {
             Refused.require(reference == null || reference.accountId() == accountId, Refusal.OTHER_USER);
             return false;
         }
@@ -153,10 +162,14 @@ final class Payments {
         if (reference.accountId() == accountId) {
             return false;
         }
-        // Release 0.9.0 bound a reference with its first approval. Release 0.4.0 forgot ids, but had no approvals.
+        requireOnlyApproved(reference, id, funds);
+        return true;
+    }
+
+    /** Release 0.9.0 bound a reference with its first approval. Release 0.4.0 forgot ids, but had no approvals. */
+    private void requireOnlyApproved(final Reference reference, final UUID id, final Funds funds) {
         Refused.require(!isUsed(funds, reference.accountId(), id), Refusal.OTHER_USER);
         Refused.require(!rows.list(Row.class, Index.DEPOSIT_APPROVAL.path(id)).isEmpty(), Refusal.OTHER_USER);
-        return true;
     }
 
     private boolean isLarge(final Command.Pay it, final Sender sender, final String asset) {

@@ -7,6 +7,15 @@ public final class Decimals {
     /** Longest text that is parsed: 19 digits, a point, a sign and some leading or trailing zeros. */
     public static final int MAX_TEXT_LENGTH = 40;
 
+    /** A number that is well formed, but does not fit into 64 bits. */
+    public static final class TooLargeException extends NumberFormatException {
+        private static final long serialVersionUID = 1L;
+
+        private TooLargeException(final String text) {
+            super("number is too large: " + text);
+        }
+    }
+
     private Decimals() {
     }
 
@@ -79,7 +88,7 @@ public final class Decimals {
 
     private static long appendDigit(final long units, final int digit, final String text) {
         if (units > (Long.MAX_VALUE - digit) / 10) {
-            throw new NumberFormatException("number is too large: " + text);
+            throw new TooLargeException(text);
         }
         return units * 10 + digit;
     }

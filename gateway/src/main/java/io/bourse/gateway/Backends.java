@@ -30,4 +30,6 @@ import java.util.function.Supplier;
 public record Backends(
     ClusterTransport cluster, Supplier<EventLoops> loops, Freshness freshness, MarketDataView marketData, StoredOrders orders,
     History history, Overview overview, EarlierAccounts earlier, Map<String, WebFile> pages) {
+    /** For the route tables, which need no cluster and no store. */
+    static final Backends NONE = new Backends(null, null, null, null, null, null, null, null, Map.of());
 }

@@ -3,6 +3,7 @@ package io.bourse.gateway;
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.config.SecretFile;
+import io.bourse.gateway.controls.Logins;
 import io.bourse.gateway.controls.PresentCredentials;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.Freshness;
@@ -180,8 +181,7 @@ public final class Wiring {
 
     /** For the reference and for tests, which need the route tables but no cluster and no store. Any argument may be null. */
     public static Wiring withoutBackends(final Catalogue catalogue, final Workers workers, final Authenticator authenticator) {
-        return new Wiring(new GatewayOptions(), new Backends(null, null, null, null, null, null, null, null, null), null,
-            catalogue, null, null, workers, authenticator, null, null);
+        return new Wiring(new GatewayOptions(), Backends.NONE, null, catalogue, null, null, workers, authenticator, null, null);
     }
 
     /** The routes of {@code /api/v1} on the public port. */
@@ -259,7 +259,8 @@ public final class Wiring {
             new MarketResource(catalogue, marketData, storedOrders, history, publicBars, options.compatibility().isMonth1m())
                 .routes(),
             new SignUpResource(cluster, catalogue, users, workers, audit, signUpLimit, isDemo).routes(),
-            new UserResource(cluster, users, workers, authenticator, audit, loginDelays, credentials, isForOperators).routes(),
+            new UserResource(cluster, users, authenticator, audit,
+                new Logins(users, workers, audit, loginDelays, credentials, isForOperators)).routes(),
             new KeyResource(users, authenticator, credentials).routes(),
             security.routes(),
             new PasskeyResource(users, credentials).routes(),

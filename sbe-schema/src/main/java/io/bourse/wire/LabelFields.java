@@ -11,37 +11,53 @@ import org.agrona.MutableDirectBuffer;
 
 import java.nio.ByteOrder;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
- * Where the messages of the binary protocol have their labels. The schema has a field with the name of each {@link OrderLabel},
- * so the code that copies labels names none of them. An offset is that of a message's block or of a group's entry.
+ * Where the messages of the binary protocol have their labels. A message has a slot for each {@link OrderLabel}, in
+ * their order, so the code that copies labels names none of them. An offset is that of a message's block or of a group's entry.
  */
 public enum LabelFields {
-    NEW_ORDER(NewOrderDecoder.class),
-    REPLACE_ORDER(ReplaceOrderDecoder.class),
-    LISTED_ORDER(NewOrderListDecoder.OrdersDecoder.class),
-    BATCHED_ORDER(NewOrderBatchDecoder.OrdersDecoder.class),
-    ORDER_ACCEPTED(OrderAcceptedDecoder.class),
-    OPEN_ORDER(OpenOrderDecoder.class);
+    NEW_ORDER(
+        new Slot(NewOrderDecoder.strategyIdEncodingOffset(), NewOrderDecoder.strategyIdSinceVersion()),
+        new Slot(NewOrderDecoder.strategyTypeEncodingOffset(), NewOrderDecoder.strategyTypeSinceVersion())),
+    REPLACE_ORDER(
+        new Slot(ReplaceOrderDecoder.strategyIdEncodingOffset(), ReplaceOrderDecoder.strategyIdSinceVersion()),
+        new Slot(ReplaceOrderDecoder.strategyTypeEncodingOffset(), ReplaceOrderDecoder.strategyTypeSinceVersion())),
+    LISTED_ORDER(
+        new Slot(NewOrderListDecoder.OrdersDecoder.strategyIdEncodingOffset(),
+            NewOrderListDecoder.OrdersDecoder.strategyIdSinceVersion()),
+        new Slot(NewOrderListDecoder.OrdersDecoder.strategyTypeEncodingOffset(),
+            NewOrderListDecoder.OrdersDecoder.strategyTypeSinceVersion())),
+    BATCHED_ORDER(
+        new Slot(NewOrderBatchDecoder.OrdersDecoder.strategyIdEncodingOffset(),
+            NewOrderBatchDecoder.OrdersDecoder.strategyIdSinceVersion()),
+        new Slot(NewOrderBatchDecoder.OrdersDecoder.strategyTypeEncodingOffset(),
+            NewOrderBatchDecoder.OrdersDecoder.strategyTypeSinceVersion())),
+    ORDER_ACCEPTED(
+        new Slot(OrderAcceptedDecoder.strategyIdEncodingOffset(), OrderAcceptedDecoder.strategyIdSinceVersion()),
+        new Slot(OrderAcceptedDecoder.strategyTypeEncodingOffset(), OrderAcceptedDecoder.strategyTypeSinceVersion())),
+    OPEN_ORDER(
+        new Slot(OpenOrderDecoder.strategyIdEncodingOffset(), OpenOrderDecoder.strategyIdSinceVersion()),
+        new Slot(OpenOrderDecoder.strategyTypeEncodingOffset(), OpenOrderDecoder.strategyTypeSinceVersion()));
 
-    private final int[] offsets;
-    private final int[] sinceVersions;
+    private record Slot(int offset, int sinceVersion) {
+    }
 
-    LabelFields(final Class<?> codec) {
-        offsets = Stream.of(OrderLabel.values()).mapToInt(label -> attribute(codec, label, "EncodingOffset")).toArray();
-        sinceVersions = Stream.of(OrderLabel.values()).mapToInt(label -> attribute(codec, label, "SinceVersion")).toArray();
+    private final Slot[] slots;
+
+    LabelFields(final Slot... slots) {
+        this.slots = slots;
     }
 
     /** Reads a label; 0 if the sender's version of the schema does not have it. */
     public long get(final DirectBuffer buffer, final int offset, final int version, final OrderLabel label) {
-        return version < sinceVersions[label.ordinal()] ? 0 :
-            buffer.getLong(offset + offsets[label.ordinal()], ByteOrder.LITTLE_ENDIAN);
+        final Slot slot = slots[label.ordinal()];
+        return version < slot.sinceVersion ? 0 : buffer.getLong(offset + slot.offset, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Writes a label. */
     public void put(final MutableDirectBuffer buffer, final int offset, final OrderLabel label, final long value) {
-        buffer.putLong(offset + offsets[label.ordinal()], value, ByteOrder.LITTLE_ENDIAN);
+        buffer.putLong(offset + slots[label.ordinal()].offset, value, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Reads the labels that are not 0. */
@@ -53,16 +69,6 @@ public enum LabelFields {
     public void write(final MutableDirectBuffer buffer, final int offset, final Map<OrderLabel, Long> labels) {
         for (final OrderLabel label : OrderLabel.values()) {
             put(buffer, offset, label, labels.getOrDefault(label, 0L));
-        }
-    }
-
-    /** SBE generates a static method for each attribute of a field, such as {@code strategyIdEncodingOffset}. */
-    private static int attribute(final Class<?> codec, final OrderLabel label, final String attribute) {
-        try {
-            return (int) codec.getMethod(label.binanceName() + attribute).invoke(null);
-        } catch (final ReflectiveOperationException absent) {
-            throw new IllegalStateException(
-                "add the field " + label.binanceName() + " to bourse-trading.xml for " + codec.getName(), absent);
         }
     }
 }

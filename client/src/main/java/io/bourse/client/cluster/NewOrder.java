@@ -105,8 +105,7 @@ public record NewOrder(
 
     /** The same order with another mode of self-trade prevention. */
     public NewOrder withSelfTradePrevention(final SelfTradePrevention mode) {
-        return new NewOrder(type, timeInForce, priceTicks, quantityLots, quoteAmount, stopPriceTicks, trailingDeltaBasisPoints,
-            displayLots, expireTimeNs, mode, sessionId, cancelOnDisconnect, clientOrderId, entry, labels, flags);
+        return new NewOrderBuilder(this).selfTradePrevention(mode).build();
     }
 
     /** Bytes by which the labels lengthen the block of its command. */

@@ -28,7 +28,7 @@ public final class StrictControls {
     private final Registry registry;
 
     /** What a request needs besides its sender. */
-    public enum Consent { SECOND_OPERATOR, SECOND_OPERATOR_OR_DELAY }
+    enum Consent { SECOND_OPERATOR, SECOND_OPERATOR_OR_DELAY }
 
     public StrictControls(final Registry registry) {
         this.registry = registry;
@@ -64,7 +64,7 @@ public final class StrictControls {
     }
 
     /** Returns only if the request may be executed now. Otherwise it is stored as a proposal, and the caller gets an error. */
-    public void require(final UserRequest call, final Consent consent) {
+    void require(final UserRequest call, final Consent consent) {
         if (areOn()) {
             propose(call, consent);
         }
@@ -82,7 +82,7 @@ public final class StrictControls {
      *
      * @param separately executes it after the approval, while the members have the rules of 0.10.0 and lack that command
      */
-    public void agree(final UserRequest call, final Consent consent, final Command.Agreeable action, final Runnable separately) {
+    void agree(final UserRequest call, final Consent consent, final Command.Agreeable action, final Runnable separately) {
         try {
             send(call, consent, proposal -> new Command.Agree(proposal, action));
         } catch (final RefusedException refused) {
@@ -95,7 +95,7 @@ public final class StrictControls {
     }
 
     /** Returns only with consent, also without strict controls. */
-    public void propose(final UserRequest call, final Consent consent) {
+    private void propose(final UserRequest call, final Consent consent) {
         send(call, consent, proposal -> proposal);
     }
 

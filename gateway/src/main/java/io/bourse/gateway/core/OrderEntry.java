@@ -194,16 +194,36 @@ public final class OrderEntry {
     private static boolean isSame(final OrderForm form, final Entry entry, final boolean isQuantityAsSent) {
         final NewOrder order = form.order();
         final OrderRow row = entry.order();
-        final OrderTerms terms = row.terms();
-        return form.instrument().instrumentId() == row.instrumentId() && form.side().name().equals(row.side()) &&
-            OrderTypes.withLimit(order.type(), row.priceTicks()).name().equals(row.orderType()) &&
-            order.timeInForce().name().equals(row.timeInForce()) &&
-            (order.entry().pricing() != Pricing.FIXED || order.priceTicks() == entry.priceTicks()) &&
-            (form.side() == Side.SELL && order.quoteAmount() != 0 || order.quoteAmount() == row.quoteAmount() &&
-            (!isQuantityAsSent || takesQuantityFromPosition(order) || order.quantityLots() == entry.quantityLots())) &&
-            order.trailingDeltaBasisPoints() == terms.trailingDeltaBasisPoints() &&
-            (order.trailingDeltaBasisPoints() != 0 || order.stopPriceTicks() == terms.stopPriceTicks()) &&
-            order.displayLots() == terms.displayLots() && order.expireTimeNs() == terms.expireTimeNs() &&
+        final boolean isSameSide = form.instrument().instrumentId() == row.instrumentId() &&
+            form.side().name().equals(row.side());
+        return isSameSide && hasSameType(order, row) && hasSamePrices(order, entry) &&
+            hasSameSize(form, entry, isQuantityAsSent) && hasSameOptions(order, row.terms());
+    }
+
+    private static boolean hasSameType(final NewOrder order, final OrderRow row) {
+        return OrderTypes.withLimit(order.type(), row.priceTicks()).name().equals(row.orderType()) &&
+            order.timeInForce().name().equals(row.timeInForce());
+    }
+
+    private static boolean hasSamePrices(final NewOrder order, final Entry entry) {
+        final OrderTerms terms = entry.order().terms();
+        final boolean isSameLimit = order.entry().pricing() != Pricing.FIXED || order.priceTicks() == entry.priceTicks();
+        final boolean isSameStop = order.trailingDeltaBasisPoints() != 0 || order.stopPriceTicks() == terms.stopPriceTicks();
+        return isSameLimit && isSameStop && order.trailingDeltaBasisPoints() == terms.trailingDeltaBasisPoints();
+    }
+
+    private static boolean hasSameSize(final OrderForm form, final Entry entry, final boolean isQuantityAsSent) {
+        final NewOrder order = form.order();
+        if (form.side() == Side.SELL && order.quoteAmount() != 0) {
+            return true;
+        }
+        final boolean isComparable = isQuantityAsSent && !takesQuantityFromPosition(order);
+        return order.quoteAmount() == entry.order().quoteAmount() &&
+            (!isComparable || order.quantityLots() == entry.quantityLots());
+    }
+
+    private static boolean hasSameOptions(final NewOrder order, final OrderTerms terms) {
+        return order.displayLots() == terms.displayLots() && order.expireTimeNs() == terms.expireTimeNs() &&
             isSame(order.selfTradePrevention(), SelfTradePrevention.valueOf(terms.selfTradePrevention())) &&
             order.labels().equals(terms.labels()) && order.flags().equals(terms.flags());
     }

@@ -3,6 +3,7 @@ package io.bourse.gateway.core;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.NewOrderBuilder;
 import io.bourse.client.cluster.OrderResult;
 import io.bourse.engine.OrderRules;
 import io.bourse.gateway.request.Field;
@@ -68,10 +69,12 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         final long quoteAmount = optional(it, QUOTE_QUANTITY, instrument);
         final long displayLots =
             displayLots(it, instrument, OrderRules.allowsDisplayQuantity(type.value(), timeInForce.value()), quantityLots);
-        return new OrderForm(instrument, it.side, new NewOrder(type, timeInForce, priceTicks, quantityLots, quoteAmount,
-            stopPriceTicks, trailingDelta, displayLots, expireTimeNs(it, timeInForce),
-            selfTradePrevention(it.selfTradePrevention, isByAmount), 0, false, Objects.requireNonNullElse(it.clientOrderId, ""),
-            entry, it.labels, it.flags));
+        return new OrderForm(instrument, it.side, new NewOrderBuilder(type, timeInForce).priceTicks(priceTicks)
+            .quantityLots(quantityLots).quoteAmount(quoteAmount).stopPriceTicks(stopPriceTicks)
+            .trailingDeltaBasisPoints(trailingDelta).displayLots(displayLots).expireTimeNs(expireTimeNs(it, timeInForce))
+            .selfTradePrevention(selfTradePrevention(it.selfTradePrevention, isByAmount))
+            .clientOrderId(Objects.requireNonNullElse(it.clientOrderId, "")).entry(entry).labels(it.labels).flags(it.flags)
+            .build());
     }
 
     /** The order as it was entered, with the mode of self-trade prevention that the engine has given it. */
@@ -99,10 +102,8 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     }
 
     private OrderForm with(final String clientOrderId, final long sessionId, final boolean cancelOnDisconnect) {
-        return new OrderForm(instrument, side, new NewOrder(order.type(), order.timeInForce(), order.priceTicks(),
-            order.quantityLots(), order.quoteAmount(), order.stopPriceTicks(), order.trailingDeltaBasisPoints(),
-            order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), sessionId, cancelOnDisconnect,
-            clientOrderId, order.entry(), order.labels(), order.flags()));
+        return new OrderForm(instrument, side, new NewOrderBuilder(order).sessionId(sessionId)
+            .cancelOnDisconnect(cancelOnDisconnect).clientOrderId(clientOrderId).build());
     }
 
     /** This order as part of a list. It is rejected if it has terms that lists do not support. */

@@ -30,7 +30,8 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
 
     @Override
     protected void decode(final ChannelHandlerContext ctx, final ByteBuf in, final List<Object> out) {
-        if (!isGarbled(in, out)) {
+        final boolean isReadable = takeMessage(in, out);
+        if (isReadable) {
             return;
         }
         if (!hasMessage) {
@@ -39,18 +40,18 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
         in.skipBytes(1);
     }
 
-    /** Takes a message if it is complete. */
-    private boolean isGarbled(final ByteBuf in, final List<Object> out) {
+    /** Takes a message if it is complete. Returns false if the bytes cannot be the beginning of one. */
+    private boolean takeMessage(final ByteBuf in, final List<Object> out) {
         final int begin = in.readerIndex();
         if (differs(in, begin, hasMessage ? BEGIN : FIRST_BEGIN)) {
-            return true;
+            return false;
         }
         final int separator = in.indexOf(begin, Math.min(in.writerIndex(), begin + BEGIN_LENGTH_MAX), SEPARATOR);
         if (separator < 0) {
-            return in.readableBytes() >= BEGIN_LENGTH_MAX;
+            return in.readableBytes() < BEGIN_LENGTH_MAX;
         }
         if (differs(in, separator + 1, LENGTH) || in.indexOf(begin + BEGIN.length, separator, (byte) '=') >= 0) {
-            return true;
+            return false;
         }
         final int digits = separator + 1 + LENGTH.length;
         int bodyLength = 0;
@@ -60,30 +61,30 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
             bodyLength = 10 * bodyLength + digit;
             index++;
             if (digit < 0 || digit > 9 || index - digits > DIGITS_MAX) {
-                return true;
+                return false;
             }
             if (bodyLength > BODY_LENGTH_MAX) {
                 throw new CorruptedFrameException("BodyLength (9) must be a number up to " + BODY_LENGTH_MAX);
             }
         }
         if (index >= in.writerIndex()) {
-            return false;
+            return true;
         }
         final int checksum = index + 1 + bodyLength;
         final int end = checksum + CHECKSUM_LENGTH;
         if (bodyLength == 0 || differs(in, checksum, CHECKSUM)) {
-            return true;
-        }
-        if (end > in.writerIndex()) {
             return false;
         }
-        if (in.getByte(checksum - 1) != SEPARATOR || in.getByte(end - 1) != SEPARATOR) {
+        if (end > in.writerIndex()) {
             return true;
+        }
+        if (in.getByte(checksum - 1) != SEPARATOR || in.getByte(end - 1) != SEPARATOR) {
+            return false;
         }
         out.add(in.toString(begin, end - begin, StandardCharsets.ISO_8859_1));
         in.readerIndex(end);
         hasMessage = true;
-        return false;
+        return true;
     }
 
     /** Compares the bytes that have arrived so far. */

@@ -28,6 +28,16 @@ public record HttpCall(RawRequest request, Parameters parameters, Principal prin
     }
 
     @Override
+    public String address() {
+        return request.remoteAddress();
+    }
+
+    @Override
+    public String device() {
+        return request.headers().get("User-Agent", "");
+    }
+
+    @Override
     public String asProposal() {
         return request.method() + ' ' + request.path() + parameters.asQueryWithout(Router.USER_ID);
     }

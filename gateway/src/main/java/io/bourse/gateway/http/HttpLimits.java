@@ -1,5 +1,7 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.request.StrictJson;
+
 /** Limits of the HTTP server. A request beyond a limit is answered with an error code, or its connection is closed. */
 public final class HttpLimits {
     /** Longest request line in bytes; beyond it 414. */
@@ -7,7 +9,7 @@ public final class HttpLimits {
     /** Longest header section in bytes; beyond it 431. */
     public static final int HEADER_BYTES_MAX = 8 * 1024;
     /** Longest request body in bytes; beyond it 413. */
-    public static final int BODY_BYTES_MAX = 64 * 1024;
+    public static final int BODY_BYTES_MAX = StrictJson.DATA_LENGTH_MAX;
     /** Unanswered requests of one connection; at the limit no more are read. */
     public static final int PIPELINED_REQUESTS_MAX = 16;
     /** Time from the first byte of a request to the end of its headers. */

@@ -14,6 +14,12 @@ public interface UserRequest {
     /** The network of the caller's address, by which attempts are counted. */
     String network();
 
+    /** The address of the caller. */
+    String address();
+
+    /** What the caller's program calls itself; empty for nothing. */
+    String device();
+
     /** The whole request as a text that is the same whoever sends it. */
     String asProposal();
 

@@ -3,9 +3,11 @@ package io.bourse.gateway.reports;
 import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.NewOrderBuilder;
 import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.engine.OrderRules;
+import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
@@ -80,11 +82,13 @@ public final class OrderState {
 
     /** An order from the history, which counts as later than every report. */
     public static OrderState of(final OrderRow row) {
-        final NewOrder terms = new NewOrder(OrderType.valueOf(row.orderType()), TimeInForce.valueOf(row.timeInForce()),
-            row.priceTicks(), row.quantityLots(), row.quoteAmount(), row.terms().stopPriceTicks(),
-            row.terms().trailingDeltaBasisPoints(), row.terms().displayLots(), row.terms().expireTimeNs(),
-            SelfTradePrevention.valueOf(row.terms().selfTradePrevention()), 0, false, row.clientOrderId(), NewOrder.Entry.NONE,
-            row.terms().labels(), row.terms().flags());
+        final History.OrderTerms stored = row.terms();
+        final NewOrder terms = new NewOrderBuilder(OrderType.valueOf(row.orderType()), TimeInForce.valueOf(row.timeInForce()))
+            .priceTicks(row.priceTicks()).quantityLots(row.quantityLots()).quoteAmount(row.quoteAmount())
+            .stopPriceTicks(stored.stopPriceTicks()).trailingDeltaBasisPoints(stored.trailingDeltaBasisPoints())
+            .displayLots(stored.displayLots()).expireTimeNs(stored.expireTimeNs())
+            .selfTradePrevention(SelfTradePrevention.valueOf(stored.selfTradePrevention())).clientOrderId(row.clientOrderId())
+            .labels(stored.labels()).flags(stored.flags()).build();
         final OrderState state = of(new OpenOrder(row.orderId(), row.instrumentId(), Side.valueOf(row.side()), terms,
             row.executedLots(), row.executedQuote(), row.terms().preventedLots(), 0, row.timestampNs(), row.terms().orderListId(),
             false));
@@ -230,11 +234,8 @@ public final class OrderState {
 
     /** The order as a query of the engine would show it now. */
     OpenOrder asOpenOrder() {
-        final NewOrder first = terms();
-        final NewOrder now = new NewOrder(type(), first.timeInForce(), priceTicks, quantityLots, first.quoteAmount(),
-            first.stopPriceTicks(), first.trailingDeltaBasisPoints(), first.displayLots(), first.expireTimeNs(),
-            first.selfTradePrevention(), first.sessionId(), first.cancelOnDisconnect(), clientOrderId, first.entry(),
-            first.labels(), first.flags());
+        final NewOrder now = new NewOrderBuilder(terms()).type(type()).priceTicks(priceTicks).quantityLots(quantityLots)
+            .clientOrderId(clientOrderId).build();
         return new OpenOrder(orderId(), instrumentId(), side(), now, executedLots, executedQuote, preventedLots, remainingLots(),
             entry.timestampNs(), entry.orderListId(), isPending, isWorking, entry.quoteSetId(), updatedNs);
     }

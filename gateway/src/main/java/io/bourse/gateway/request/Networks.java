@@ -1,5 +1,6 @@
 package io.bourse.gateway.request;
 
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.List;
 
@@ -48,12 +49,7 @@ public final class Networks {
         if (first.length != other.length) {
             return false;
         }
-        final int bits = parts.length == 1 ? 8 * first.length : Integer.parseInt(parts[1]);
-        for (int i = 0; i < bits; i++) {
-            if ((first[i / 8] ^ other[i / 8]) >> 7 - i % 8 << 31 != 0) {
-                return false;
-            }
-        }
-        return true;
+        final int hostBits = parts.length == 1 ? 0 : Byte.SIZE * first.length - Integer.parseInt(parts[1]);
+        return new BigInteger(1, first).xor(new BigInteger(1, other)).bitLength() <= hostBits;
     }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import io.bourse.gateway.http.HttpLimits;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +28,7 @@ public final class StrictJson {
     /** Longest text. */
     public static final int TEXT_LENGTH_MAX = 256;
     /** Longest text in requests with binary data. A bank statement may fill the whole body. */
-    public static final int DATA_LENGTH_MAX = HttpLimits.BODY_BYTES_MAX;
+    public static final int DATA_LENGTH_MAX = 64 * 1024;
     /** Longest number. */
     public static final int NUMBER_LENGTH_MAX = 40;
     /** Longest name. */
@@ -55,7 +54,7 @@ public final class StrictJson {
                 .maxStringLength(textLengthMax)
                 .maxNumberLength(NUMBER_LENGTH_MAX)
                 .maxNameLength(NAME_LENGTH_MAX)
-                .maxDocumentLength(HttpLimits.BODY_BYTES_MAX)
+                .maxDocumentLength(DATA_LENGTH_MAX)
                 .maxTokenCount(TOKENS_MAX)
                 .build())
             .build();

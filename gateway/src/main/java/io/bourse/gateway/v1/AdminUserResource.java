@@ -4,7 +4,7 @@ import io.bourse.accounts.data.Command;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.OperatorRequests.Block;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.gateway.controls.StrictControls;
+import io.bourse.gateway.controls.Consents;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.Authenticator;
@@ -34,7 +34,7 @@ public final class AdminUserResource {
     private final History history;
     private final Authenticator authenticator;
     private final SecurityResource security;
-    private final StrictControls controls;
+    private final Consents consents;
 
     public AdminUserResource(
         final ClusterRequests cluster, final Registry registry, final Users users, final History history,
@@ -45,7 +45,7 @@ public final class AdminUserResource {
         this.history = history;
         this.authenticator = authenticator;
         this.security = security;
-        controls = new StrictControls(registry);
+        consents = new Consents(registry);
     }
 
     public List<Route> routes() {
@@ -73,9 +73,7 @@ public final class AdminUserResource {
         return forUser(call, isBlocked ? "Blocked User" : "Unblocked User", user -> {
             call.was("blocked", user.blocked() || user.tradingBlocked());
             final Block next = isBlocked ? block : Block.NONE;
-            if (next == Block.NONE || user.blocked() && next == Block.TRADING) {
-                controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
-            }
+            consents.changeBlock(call, user, next);
             return cluster.operator().blockAccount(user.accountId(), next);
         });
     }
@@ -91,7 +89,7 @@ public final class AdminUserResource {
         if (user.username() == null) {
             throw AccountCode.NO_USERNAME.error("The user was made without a name, and has no password.");
         }
-        controls.require(call, StrictControls.Consent.SECOND_OPERATOR);
+        consents.resetPassword(call);
         security.setPassword(call, user.userId(), password, !keepsSecondFactor);
         return new NewPassword("Reset Password", user.userId().toString(), password);
     }

@@ -46,7 +46,7 @@ public final class ApprovalResource {
     }
 
     private Approved approve(final HttpCall call) {
-        final long id = CustodyResource.withdrawalId(call);
+        final long id = NetworkResource.withdrawalId(call);
         final List<Row.Target> targets = registry.list(Row.Target.class, Index.TARGET_BY_WITHDRAWAL.path(id));
         registry.execute(new Command.Approve(id, call.principal().user().userId()));
         final List<UUID> operators = targets.stream()

@@ -8,6 +8,7 @@ import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.custody.AssetTerms;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.markets.ListingFields;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestCode;
@@ -53,7 +54,7 @@ public final class AssetResource {
 
     private Defined define(final HttpCall call) {
         final Parameters parameters = call.parameters();
-        final String symbol = AdminResource.symbol(parameters, "[A-Z0-9]{1,12}");
+        final String symbol = ListingFields.symbol(parameters, "[A-Z0-9]{1,12}");
         final int chainDecimals = decimals(parameters, parameters.text("chain_decimals") == null ? "decimals" : "chain_decimals");
         final int decimals = ledgerDecimals(parameters, symbol);
         final long step = BigDecimal.ONE.movePointRight(Math.max(0, decimals - chainDecimals)).longValueExact();

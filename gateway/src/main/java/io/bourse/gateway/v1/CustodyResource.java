@@ -18,12 +18,10 @@ import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.RequestCode;
-import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.TransferHistory.TransferRow;
-import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithdrawalOutcome;
 
 import java.time.Instant;
@@ -75,8 +73,8 @@ public final class CustodyResource {
             Route.get("/api/v1/admin/withdrawals", CUSTODY,
                 many(Withdrawal.class, call -> pending(catalogue, history, readYourWrites, call, false)),
                 Field.id("after"), Field.integer("limit")),
-            Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, one(Finished.class, this::finish), Field.text("outcome"),
-                Field.text("transaction_id"), Field.text("reason")),
+            Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, one(NetworkResource.Finished.class, this::finish),
+                Field.text("outcome"), Field.text("transaction_id"), Field.text("reason")),
             Route.get(PAUSE, INSPECT, one(Pause.class, this::pause)),
             Route.delete(PAUSE, OPERATE, one(Pause.class, this::resume)));
     }
@@ -135,8 +133,8 @@ public final class CustodyResource {
             .toList();
     }
 
-    private Finished finish(final HttpCall call) {
-        final long id = withdrawalId(call);
+    private NetworkResource.Finished finish(final HttpCall call) {
+        final long id = NetworkResource.withdrawalId(call);
         final WithdrawalOutcome outcome = switch (call.parameters().required("outcome").toLowerCase(Locale.ROOT)) {
             case "settle" -> WithdrawalOutcome.SETTLED;
             case "reject" -> WithdrawalOutcome.REJECTED;
@@ -154,22 +152,12 @@ public final class CustodyResource {
         final Result.Finishing done = reason == null
             ? payments.finish(call, new Command.Finish(id, isSettled, isDemo, transactionId))
             : payments.finish(call, new Command.Reject(id, reason));
-        return new Finished(isSettled ? "Settled Withdrawal" : done == Result.Finishing.ENDED ? "Rejected Withdrawal"
+        return new NetworkResource.Finished(
+            isSettled ? "Settled Withdrawal" : done == Result.Finishing.ENDED ? "Rejected Withdrawal"
             : "Asked the Wallet to Cancel", Long.toString(id));
     }
 
-    static long withdrawalId(final HttpCall call) {
-        final String id = call.parameters().required("id");
-        if (!id.matches("[1-9][0-9]{0,17}")) {
-            throw RequestErrors.of(ResultCode.UNKNOWN_WITHDRAWAL);
-        }
-        return Long.parseLong(id);
-    }
-
     record Paid(String status, String userId, String asset, String quantity, String reference, @OrMissing Long creditedBefore) {
-    }
-
-    record Finished(String status, String withdrawalId) {
     }
 
     record Pause(String status, @OrNull Long pausedSince) {

@@ -3,6 +3,7 @@ package io.bourse.gateway.v1;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Result;
 import io.bourse.client.Asset;
+import io.bourse.client.Decimals;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.Balances;
 import io.bourse.gateway.core.Catalogue;
@@ -150,7 +151,7 @@ public final class FundsResource {
             return amount;
         } catch (final NumberFormatException ex) {
             throw TradingCode.INVALID_AMOUNT.error("The quantity is invalid: " + ex.getMessage() + "." +
-                (ex.getMessage().contains("large") ? " " + AssetTerms.exchangeHolding(asset) : ""));
+                (ex instanceof Decimals.TooLargeException ? " " + AssetTerms.exchangeHolding(asset) : ""));
         }
     }
 

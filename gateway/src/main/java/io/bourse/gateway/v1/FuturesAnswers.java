@@ -10,6 +10,7 @@ import io.bourse.client.perpetual.Mark;
 import io.bourse.client.perpetual.Perpetual;
 import io.bourse.client.perpetual.PerpetualControls;
 import io.bourse.client.perpetual.PerpetualTerms;
+import io.bourse.gateway.markets.TermFields;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
 

@@ -7,6 +7,7 @@ import io.bourse.gateway.core.Futures;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.markets.SafeguardFields;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;

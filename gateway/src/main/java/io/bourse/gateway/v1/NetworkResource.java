@@ -14,11 +14,13 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.v1.WalletAnswers.Deposit;
 import io.bourse.gateway.v1.WalletAnswers.Network;
 import io.bourse.gateway.v1.WalletAnswers.Payout;
 import io.bourse.persistence.query.WalletHistory;
+import io.bourse.schema.ResultCode;
 
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +57,7 @@ public final class NetworkResource {
             Route.get("/api/v1/user/deposits", READ, many(Deposit.class, call ->
                 custody.history().deposits(query(call)).stream().map(row -> Deposit.of(asset(row.asset()), row)).toList()), page),
             Route.get("/api/v1/user/withdrawals", READ, many(OwnPayout.class, this::withdrawals), page),
-            Route.delete("/api/v1/user/withdrawals/{id}", WITHDRAW, one(CustodyResource.Finished.class, this::cancel)));
+            Route.delete("/api/v1/user/withdrawals/{id}", WITHDRAW, one(Finished.class, this::cancel)));
     }
 
     private List<OwnPayout> withdrawals(final HttpCall call) {
@@ -67,10 +69,10 @@ public final class NetworkResource {
             row.status() == PaymentState.REJECTED ? reasons.get(row.withdrawalId()) : null)).toList();
     }
 
-    private CustodyResource.Finished cancel(final HttpCall call) {
-        final long id = CustodyResource.withdrawalId(call);
+    private Finished cancel(final HttpCall call) {
+        final long id = withdrawalId(call);
         registry.execute(new Command.CancelWithdrawal(call.principal().user().userId(), id));
-        return new CustodyResource.Finished("Cancelled Withdrawal", Long.toString(id));
+        return new Finished("Cancelled Withdrawal", Long.toString(id));
     }
 
     private List<Network> networks() {
@@ -94,6 +96,17 @@ public final class NetworkResource {
 
     private Asset asset(final String symbol) {
         return catalogue.asset(symbol);
+    }
+
+    static long withdrawalId(final HttpCall call) {
+        final String id = call.parameters().required("id");
+        if (!id.matches("[1-9][0-9]{0,17}")) {
+            throw RequestErrors.of(ResultCode.UNKNOWN_WITHDRAWAL);
+        }
+        return Long.parseLong(id);
+    }
+
+    record Finished(String status, String withdrawalId) {
     }
 
     record Address(String asset, String network, String address) {

@@ -16,11 +16,15 @@ import io.bourse.client.perpetual.PerpetualSafeguards;
 import io.bourse.client.perpetual.PerpetualTerm;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.derivatives.Safeguards;
-import io.bourse.gateway.controls.StrictControls;
+import io.bourse.gateway.controls.Consents;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.Futures;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.markets.ListingFields;
+import io.bourse.gateway.markets.PerpetualListing;
+import io.bourse.gateway.markets.SafeguardFields;
+import io.bourse.gateway.markets.TermFields;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Parameters;
@@ -52,7 +56,7 @@ public final class PerpetualAdminResource {
     private final Futures futures;
     private final Users users;
     private final Overview overview;
-    private final StrictControls controls;
+    private final Consents consents;
 
     public PerpetualAdminResource(
         final ClusterRequests cluster, final Catalogue catalogue, final Futures futures, final Registry registry,
@@ -62,7 +66,7 @@ public final class PerpetualAdminResource {
         this.futures = futures;
         this.users = users;
         this.overview = overview;
-        controls = new StrictControls(registry);
+        consents = new Consents(registry);
     }
 
     /** Its routes. */
@@ -100,11 +104,10 @@ public final class PerpetualAdminResource {
         return SafeguardFields.fields().anyMatch(field -> parameters.text(field.name()) != null);
     }
 
-    /** A deficit of one market holds the transfers of all in its asset, so strict controls ask for consent. */
     private AdminResource.Changed list(final HttpCall call) {
         final PerpetualListing listing = listing(call.parameters());
         final PerpetualSafeguards safeguards = safeguards(call, listing);
-        controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        consents.listPerpetual(call);
         final Outcome outcome = awaitValid(needsSafeguards(call.parameters()) ?
             futures.requiredSafeguards().list(listing.definition(), listing.terms(), safeguards) :
             cluster.perpetuals().list(listing.definition(), listing.terms()));
@@ -115,7 +118,7 @@ public final class PerpetualAdminResource {
     /** New terms can liquidate open positions, so strict controls ask for consent. */
     private Done setTerms(final HttpCall call) {
         final Instrument instrument = futures.instrument(call.parameters().required("symbol"));
-        final long effectiveNs = AdminResource.effectiveNs(call.parameters());
+        final long effectiveNs = ListingFields.effectiveNs(call.parameters());
         final SafeguardRequests requests = effectiveNs != 0 || needsSafeguards(call.parameters()) ?
             futures.requiredSafeguards() : null;
         futures.forget(instrument);
@@ -128,7 +131,7 @@ public final class PerpetualAdminResource {
                 call.was(name, value);
             }
         });
-        controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        consents.changePerpetual(call);
         final Outcome outcome = awaitValid(requests == null ? cluster.perpetuals().setTerms(instrument.instrumentId(), terms) :
             requests.change(instrument.instrumentId(), new PerpetualControls.Change(terms, safeguards, effectiveNs)));
         futures.forget(instrument);
@@ -143,13 +146,7 @@ public final class PerpetualAdminResource {
         final long accountId = user == null ? 0 : UserLookup.byId(users, UserLookup.id(user)).accountId();
         final Runnable payment =
             () -> RequestErrors.awaitOk(cluster.perpetuals().payFund(instrument.instrumentId(), accountId, amount, id));
-        final boolean needsConsent = amount < 0 || user != null && controls.areOn();
-        if (needsConsent) {
-            controls.agree(call, StrictControls.Consent.SECOND_OPERATOR,
-                new Command.PayFund(instrument.instrumentId(), accountId, amount, id), payment);
-        } else {
-            payment.run();
-        }
+        consents.payFund(call, new Command.PayFund(instrument.instrumentId(), accountId, amount, id), payment);
         futures.forget(instrument);
         return new Done("Paid");
     }

@@ -4,11 +4,13 @@ import io.bourse.accounts.data.Command;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.NewOrderBuilder;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.gateway.controls.StrictControls;
+import io.bourse.gateway.controls.Consents;
 import io.bourse.gateway.core.Futures;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.markets.ListingFields;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestCode;
@@ -25,7 +27,6 @@ import io.bourse.schema.TimeInForce;
 import io.bourse.wire.OrderFlag;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -40,14 +41,14 @@ public final class PerpetualControlResource {
     private final ClusterRequests cluster;
     private final Futures futures;
     private final Users users;
-    private final StrictControls controls;
+    private final Consents consents;
 
     public PerpetualControlResource(
         final ClusterRequests cluster, final Futures futures, final Registry registry, final Users users) {
         this.cluster = cluster;
         this.futures = futures;
         this.users = users;
-        controls = new StrictControls(registry);
+        consents = new Consents(registry);
     }
 
     /** Its routes. */
@@ -67,7 +68,7 @@ public final class PerpetualControlResource {
     private Done restrict(final HttpCall call) {
         final Instrument market = market(call);
         final boolean isReduceOnly = Boolean.parseBoolean(call.parameters().required("is_reduce_only"));
-        controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        consents.changePerpetual(call);
         await(market, futures.requiredSafeguards().setReduceOnly(market.instrumentId(), isReduceOnly),
             "The market is delisted, or its delisting keeps it reduce-only.");
         return new Done("Set Restriction");
@@ -76,7 +77,7 @@ public final class PerpetualControlResource {
     private Done scheduleDelisting(final HttpCall call) {
         final Instrument market = market(call);
         final Parameters parameters = call.parameters();
-        final long timeNs = AdminResource.effectiveNs(parameters);
+        final long timeNs = ListingFields.effectiveNs(parameters);
         if (timeNs <= futures.market(market).mark().timestampNs()) {
             throw RequestCode.OUT_OF_RANGE.error("The field effective_time must be a future time in milliseconds since 1970.");
         }
@@ -85,10 +86,10 @@ public final class PerpetualControlResource {
         final Supplier<CompletableFuture<Outcome>> command =
             () -> futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), timeNs, priceTicks);
         if (priceTicks == 0) {
-            controls.require(call, StrictControls.Consent.SECOND_OPERATOR);
+            consents.delistPerpetual(call);
             await(market, command.get(), "The market is delisted.");
         } else {
-            // A chosen price can pay out the fund, which always takes two operators.
+            // A chosen price can pay out the fund.
             agree(call, new Command.DelistAtPrice(market.instrumentId(), timeNs, priceTicks), command, "The market is delisted.");
         }
         return new Done("Scheduled Delisting");
@@ -96,7 +97,7 @@ public final class PerpetualControlResource {
 
     private Done withdrawDelisting(final HttpCall call) {
         final Instrument market = market(call);
-        controls.require(call, StrictControls.Consent.SECOND_OPERATOR);
+        consents.delistPerpetual(call);
         await(market, futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), 0, 0), "The market is delisted.");
         return new Done("Withdrew Delisting");
     }
@@ -112,8 +113,8 @@ public final class PerpetualControlResource {
     private Done limit(final HttpCall call) {
         final Instrument market = market(call);
         final long accountId = customer(call);
-        final long notionalMax = AdminResource.amount(call.parameters(), "notional_limit", null, market.quote());
-        controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        final long notionalMax = ListingFields.amount(call.parameters(), "notional_limit", null, market.quote());
+        consents.changePerpetual(call);
         await(market, futures.requiredSafeguards().limitCustomer(market.instrumentId(), accountId, notionalMax),
             "The market is delisted.");
         return new Done("Set Limit");
@@ -127,11 +128,10 @@ public final class PerpetualControlResource {
         if (lots == 0) {
             throw TradingCode.REDUCE_ONLY_REJECTED.error("The customer has no position in this market.");
         }
-        controls.require(call, StrictControls.Consent.SECOND_OPERATOR);
-        final NewOrder order = new NewOrder(OrderType.MARKET, TimeInForce.IOC, 0,
-            Math.min(Math.abs(lots), market.maxQuantityLots()),
-            0, 0, 0, 0, 0, SelfTradePrevention.EXPIRE_MAKER, 0, false, "", NewOrder.Entry.NONE, Map.of(),
-                Set.of(OrderFlag.REDUCE_ONLY));
+        consents.closePosition(call);
+        final NewOrder order = new NewOrderBuilder(OrderType.MARKET, TimeInForce.IOC)
+            .quantityLots(Math.min(Math.abs(lots), market.maxQuantityLots()))
+            .selfTradePrevention(SelfTradePrevention.EXPIRE_MAKER).flags(Set.of(OrderFlag.REDUCE_ONLY)).build();
         final Outcome outcome = RequestErrors.awaitOk(cluster.newOrder(accountId, market.instrumentId(), lots > 0 ? Side.SELL :
             Side.BUY, order));
         return new ClosedPosition(market.quantityText(outcome.executedLots()),
@@ -151,8 +151,7 @@ public final class PerpetualControlResource {
         final String wrongState) {
         final Instrument market = market(call);
         try {
-            controls.agree(call, StrictControls.Consent.SECOND_OPERATOR, action,
-                () -> await(market, separately.get(), wrongState));
+            consents.useFund(call, action, () -> await(market, separately.get(), wrongState));
         } catch (final RefusedException refused) {
             throw refused.code() == ResultCode.INVALID_STATE ? RequestCode.INVALID_STATE.error(wrongState) : refused;
         }

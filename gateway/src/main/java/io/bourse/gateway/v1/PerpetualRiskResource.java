@@ -9,6 +9,7 @@ import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.markets.StressScenario;
+import io.bourse.gateway.markets.TermFields;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestCode;

@@ -5,9 +5,11 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.reports.OrderState;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.persistence.query.History;
+import io.bourse.schema.SelfTradePrevention;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -24,25 +26,21 @@ record ShownOrder(
     @OrMissing String quoteQuantity, @JsonUnwrapped Terms terms, @OrMissing Boolean isPending, long updated) {
 
     static ShownOrder of(final Principal principal, final Instrument instrument, final ClusterRequests.OpenOrder order) {
-        final NewOrder terms = order.terms();
-        return new ShownOrder(Long.toString(order.orderId()), textOrNull(terms.clientOrderId()), principal.userId(),
-            instrument.symbol(), TimeUnit.NANOSECONDS.toMillis(order.timestampNs()), order.side().name(), terms.type().name(),
-            terms.timeInForce().name(), order.executedLots() == 0 ? "NEW" : "PARTIALLY_FILLED", null,
-            Amounts.of(instrument, terms.priceTicks(), terms.quantityLots(), order.executedLots(), order.executedQuote(),
-                order.remainingLots()), null,
-            Terms.of(instrument, new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0,
-                terms.displayLots(), terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(),
-                order.orderListId(), terms.labels(), terms.flags())), order.orderListId() == 0 ? null : order.isPending(),
-            TimeUnit.NANOSECONDS.toMillis(order.updatedNs()));
+        return of(principal, instrument, OrderState.of(order), null, order.orderListId() == 0 ? null : order.isPending());
     }
 
     static ShownOrder of(final Principal principal, final Instrument instrument, final History.OrderRow order) {
+        return of(principal, instrument, OrderState.of(order), textOrNull(order.closeReason()), null);
+    }
+
+    private static ShownOrder of(
+        final Principal principal, final Instrument instrument, final OrderState order, final String closeReason,
+        final Boolean isPending) {
+        final NewOrder terms = order.terms();
         return new ShownOrder(Long.toString(order.orderId()), textOrNull(order.clientOrderId()), principal.userId(),
-            instrument.symbol(), TimeUnit.NANOSECONDS.toMillis(order.timestampNs()), order.side(), order.orderType(),
-            order.timeInForce(), order.status().name(), textOrNull(order.closeReason()),
-            Amounts.of(instrument, order.priceTicks(), order.quantityLots(), order.executedLots(), order.executedQuote(),
-                order.isOpen() ? order.quantityLots() - order.executedLots() - order.terms().preventedLots() : 0),
-            unlessZero(order.quoteAmount(), instrument::quoteText), Terms.of(instrument, order.terms()), null,
+            instrument.symbol(), TimeUnit.NANOSECONDS.toMillis(order.entry().timestampNs()), order.side().name(),
+            terms.type().name(), terms.timeInForce().name(), order.status().name(), closeReason, Amounts.of(instrument, order),
+            unlessZero(terms.quoteAmount(), instrument::quoteText), Terms.of(instrument, order), isPending,
             TimeUnit.NANOSECONDS.toMillis(order.updatedNs()));
     }
 
@@ -59,13 +57,11 @@ record ShownOrder(
         String price, String quantity, String executedQuantity, String executedQuoteQuantity, String remainingQuantity,
         String filledQuantity, String filledQuoteQuantity) {
 
-        static Amounts of(
-            final Instrument instrument, final long priceTicks, final long quantityLots, final long executedLots,
-            final long executedQuote, final long remainingLots) {
-            final String executed = instrument.quantityText(executedLots);
-            final String quote = instrument.quoteText(executedQuote);
-            return new Amounts(instrument.priceText(priceTicks), instrument.quantityText(quantityLots), executed, quote,
-                instrument.quantityText(remainingLots), executed, quote);
+        static Amounts of(final Instrument instrument, final OrderState order) {
+            final String executed = instrument.quantityText(order.executedLots());
+            final String quote = instrument.quoteText(order.executedQuote());
+            return new Amounts(instrument.priceText(order.priceTicks()), instrument.quantityText(order.quantityLots()), executed,
+                quote, instrument.quantityText(order.hasEnded() ? 0 : order.remainingLots()), executed, quote);
         }
     }
 
@@ -75,15 +71,16 @@ record ShownOrder(
         @OrMissing Long expireTime, @OrMissing String stpMode, @OrMissing String preventedQuantity,
         @OrMissing String orderListId, @JsonUnwrapped DeclaredTerms declared) {
 
-        static Terms of(final Instrument instrument, final History.OrderTerms terms) {
+        static Terms of(final Instrument instrument, final OrderState order) {
+            final NewOrder terms = order.terms();
             return new Terms(unlessZero(terms.stopPriceTicks(), instrument::priceText),
                 unlessZero(terms.trailingDeltaBasisPoints(), Long::valueOf),
-                unlessZero(terms.triggeredNs(), TimeUnit.NANOSECONDS::toMillis),
+                unlessZero(order.triggeredNs(), TimeUnit.NANOSECONDS::toMillis),
                 unlessZero(terms.displayLots(), instrument::quantityText),
                 unlessZero(terms.expireTimeNs(), TimeUnit.NANOSECONDS::toMillis),
-                "NONE".equals(terms.selfTradePrevention()) ? null : terms.selfTradePrevention(),
-                unlessZero(terms.preventedLots(), instrument::quantityText), unlessZero(terms.orderListId(), Long::toString),
-                new DeclaredTerms(terms.labels(), terms.flags()));
+                terms.selfTradePrevention() == SelfTradePrevention.NONE ? null : terms.selfTradePrevention().name(),
+                unlessZero(order.preventedLots(), instrument::quantityText),
+                unlessZero(order.entry().orderListId(), Long::toString), new DeclaredTerms(terms.labels(), terms.flags()));
         }
     }
 }

@@ -192,7 +192,7 @@ public final class WalletResource {
     private Done sign(final HttpCall call) {
         final Parameters it = call.parameters();
         registry.execute(new Command.NoteTransaction(
-            CustodyResource.withdrawalId(call), it.required("transaction_id"), it.required("slot"), it.text("replaces")));
+            NetworkResource.withdrawalId(call), it.required("transaction_id"), it.required("slot"), it.text("replaces")));
         return new Done("Recorded Transaction");
     }
 

@@ -1,4 +1,4 @@
-package io.bourse.gateway.v1;
+package io.bourse.gateway.markets;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.perpetual.ControlledPerpetual;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The terms of a perpetual as fields of requests and responses. */
-final class TermFields {
+public final class TermFields {
     private static final String BRACKETS = "brackets";
     private static final String WEIGHTS = "source_weights";
     private static final String BRACKET = "[0-9]+(\\.[0-9]+)?:[0-9]{1,3}:[0-9]{1,6}";
@@ -25,19 +25,19 @@ final class TermFields {
     private TermFields() {
     }
 
-    static Field[] with(final Field... others) {
+    public static Field[] with(final Field... others) {
         final Stream<Field> terms = Stream.of(PerpetualTerm.values()).map(it -> isAmount(it) || isQuantity(it) ?
             Field.decimal(it.field()) : Field.integer(it.field()));
         return Stream.of(Stream.of(others), Stream.of(Field.text(BRACKETS), Field.text(WEIGHTS)), terms, SafeguardFields.fields())
             .flatMap(it -> it).toArray(Field[]::new);
     }
 
-    static Map<String, String> texts(final Instrument instrument, final ControlledPerpetual it) {
+    public static Map<String, String> texts(final Instrument instrument, final ControlledPerpetual it) {
         return it.controls() == null ? texts(instrument, it.market().terms()) :
             texts(instrument, it.market().terms(), it.controls().safeguards());
     }
 
-    static Map<String, String> texts(
+    public static Map<String, String> texts(
         final Instrument instrument, final PerpetualTerms terms, final PerpetualSafeguards safeguards) {
         final Map<String, String> texts = texts(instrument, terms);
         texts.putAll(SafeguardFields.texts(instrument, safeguards));
@@ -59,7 +59,7 @@ final class TermFields {
     }
 
     /** The terms with the changes that a request names. The members check their ranges. */
-    static PerpetualTerms read(final Parameters parameters, final Instrument instrument, final PerpetualTerms present) {
+    public static PerpetualTerms read(final Parameters parameters, final Instrument instrument, final PerpetualTerms present) {
         final Map<PerpetualTerm, Long> values = new EnumMap<>(present.values());
         values.replaceAll((term, otherwise) -> value(parameters, instrument, term, otherwise));
         return new PerpetualTerms(values, weights(parameters, present.weights()), brackets(parameters, instrument,
@@ -68,13 +68,13 @@ final class TermFields {
 
     static long value(final Parameters parameters, final Instrument instrument, final PerpetualTerm term, final long otherwise) {
         if (isAmount(term)) {
-            return AdminResource.steps(parameters, term.field(), instrument.quote(), 1, otherwise);
+            return ListingFields.steps(parameters, term.field(), instrument.quote(), 1, otherwise);
         }
-        return isQuantity(term) ? AdminResource.steps(parameters, term.field(), instrument.base(), instrument.lotBaseUnits(),
+        return isQuantity(term) ? ListingFields.steps(parameters, term.field(), instrument.base(), instrument.lotBaseUnits(),
             otherwise) : parameters.number(term.field(), otherwise);
     }
 
-    static List<Integer> weights(final Parameters parameters, final List<Integer> otherwise) {
+    public static List<Integer> weights(final Parameters parameters, final List<Integer> otherwise) {
         if (parameters.text(WEIGHTS) == null) {
             return otherwise;
         }
@@ -85,7 +85,7 @@ final class TermFields {
         return Stream.of(text.split(",")).map(Integer::valueOf).toList();
     }
 
-    static List<PerpetualTerms.Bracket> brackets(
+    public static List<PerpetualTerms.Bracket> brackets(
         final Parameters parameters, final Instrument instrument, final List<PerpetualTerms.Bracket> otherwise) {
         if (parameters.text(BRACKETS) == null) {
             return otherwise;

@@ -1,4 +1,4 @@
-package io.bourse.gateway.v1;
+package io.bourse.gateway.markets;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.perpetual.PerpetualSafeguard;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The safeguards of a perpetual as fields of requests and responses. */
-final class SafeguardFields {
+public final class SafeguardFields {
     private static final String KEYS = "source_keys";
     private static final String ANY_KEY = "any";
     /** The terms are public, so they show the id of a key after this prefix instead of the key. */
@@ -27,7 +27,7 @@ final class SafeguardFields {
     private SafeguardFields() {
     }
 
-    static Stream<Field> fields() {
+    public static Stream<Field> fields() {
         return Stream.concat(Stream.of(Field.text(KEYS)), Stream.of(PerpetualSafeguard.values()).map(it -> switch (it) {
             case LIQUIDATION_STEP_NOTIONAL -> Field.decimal(it.field());
             case ISOLATED_ONLY -> Field.flag(it.field());
@@ -36,11 +36,11 @@ final class SafeguardFields {
     }
 
     /** The first 64 bits of a hash. Keys are random, so nobody can choose one with the id of another. */
-    static long keyId(final String apiKey) {
+    public static long keyId(final String apiKey) {
         return IdempotencyIds.of("feeder", "", apiKey).getMostSignificantBits();
     }
 
-    static Map<String, String> texts(final Instrument instrument, final PerpetualSafeguards safeguards) {
+    public static Map<String, String> texts(final Instrument instrument, final PerpetualSafeguards safeguards) {
         final Map<String, String> texts = new LinkedHashMap<>();
         final String keys = safeguards.keyIds().stream().map(id -> id == 0 ? ANY_KEY : ID_PREFIX + Long.toHexString(id))
             .collect(Collectors.joining(",")).replaceAll("(," + ANY_KEY + ")+$", "");
@@ -57,11 +57,11 @@ final class SafeguardFields {
     }
 
     /** The safeguards with the changes that a request names. The members check their ranges. */
-    static PerpetualSafeguards read(
+    public static PerpetualSafeguards read(
         final Parameters parameters, final Instrument instrument, final PerpetualSafeguards present, final Users users) {
         final Map<PerpetualSafeguard, Long> values = new EnumMap<>(present.values());
         values.replaceAll((it, otherwise) -> parameters.text(it.field()) == null ? otherwise : switch (it) {
-            case LIQUIDATION_STEP_NOTIONAL -> AdminResource.amount(parameters, it.field(), null, instrument.quote());
+            case LIQUIDATION_STEP_NOTIONAL -> ListingFields.amount(parameters, it.field(), null, instrument.quote());
             case ISOLATED_ONLY -> Boolean.parseBoolean(parameters.text(it.field())) ? 1L : 0L;
             default -> parameters.number(it.field(), otherwise);
         });

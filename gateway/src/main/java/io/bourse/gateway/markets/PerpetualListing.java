@@ -1,11 +1,10 @@
-package io.bourse.gateway.v1;
+package io.bourse.gateway.markets;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.OperatorRequests;
 import io.bourse.client.perpetual.PerpetualTerm;
 import io.bourse.client.perpetual.PerpetualTerms;
-import io.bourse.gateway.markets.ProposedTerms;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.TradingCode;
@@ -19,8 +18,8 @@ import static io.bourse.gateway.markets.ProposedTerms.round;
 import static io.bourse.gateway.markets.ProposedTerms.units;
 
 /** A new perpetual. What the request leaves out is proposed from today's price and the highest leverage. */
-record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instrument instrument, PerpetualTerms terms) {
-    static final Field[] FIELDS = TermFields.with(Field.text("base"), Field.text("quote"), Field.decimal("tick_size"),
+public record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instrument instrument, PerpetualTerms terms) {
+    public static final Field[] FIELDS = TermFields.with(Field.text("base"), Field.text("quote"), Field.decimal("tick_size"),
         Field.decimal("step_size"), Field.decimal("price"), Field.integer("max_leverage"), Field.decimal("max_price"),
         Field.decimal("min_quantity"), Field.decimal("max_quantity"), Field.decimal("min_notional"),
         Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"),
@@ -36,39 +35,39 @@ record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instru
     private static final int PRICE_HEADROOM = 20;
     private static final long OPEN_INTEREST_QUOTE_UNITS = 50_000_000;
 
-    static PerpetualListing of(final Parameters parameters, final Asset base, final Asset quote) {
+    public static PerpetualListing of(final Parameters parameters, final Asset base, final Asset quote) {
         final String symbol = base.symbol() + '_' + quote.symbol() + Instrument.PERPETUAL_SUFFIX;
         if (symbol.length() > PackedAscii.SYMBOL_MAX_LENGTH) {
             throw TradingCode.INVALID_DEFINITION.error("The symbol " + symbol + " would have more than 18 characters.");
         }
         final long tick = parameters.units(TradingCode.INVALID_DEFINITION, "tick_size", quote::parseAmount);
         final long lot = parameters.units(TradingCode.INVALID_DEFINITION, "step_size", base::parseAmount);
-        final long unit = AdminResource.unitsPerTickLot(tick, lot, base.decimals());
+        final long unit = SpotListing.unitsPerTickLot(tick, lot, base.decimals());
         final long priceTicks = Math.ceilDiv(parameters.units(TradingCode.INVALID_DEFINITION, "price", quote::parseAmount), tick);
-        final long maxTicks = AdminResource.steps(parameters, "max_price", quote, tick, PRICE_HEADROOM * Math.min(priceTicks,
+        final long maxTicks = ListingFields.steps(parameters, "max_price", quote, tick, PRICE_HEADROOM * Math.min(priceTicks,
             TICKS_MAX / PRICE_HEADROOM));
         if (maxTicks < priceTicks) {
             throw TradingCode.INVALID_DEFINITION.error("The price must not exceed max_price or 2^40 ticks.");
         }
         final long lotsMax = Math.min(LOTS_MAX, VALUE_MAX / maxTicks / unit);
         final long usualLots = round(Math.min(lotsMax, units(quote, OPEN_INTEREST_QUOTE_UNITS) / priceTicks / unit));
-        final long interestLots = AdminResource.steps(parameters, PerpetualTerm.MAX_OPEN_INTEREST.field(), base, lot, usualLots);
+        final long interestLots = ListingFields.steps(parameters, PerpetualTerm.MAX_OPEN_INTEREST.field(), base, lot, usualLots);
         if (interestLots < 1 || interestLots > lotsMax) {
             throw TradingCode.OVERFLOW.error("With this max_price, max_open_interest must be 1 to " + lotsMax +
                 " times the step_size.");
         }
         final int bandBasisPoints = parameters.text("price_band_bps") == null ? BAND_BASIS_POINTS :
-            AdminResource.bounded(parameters, "price_band_bps", PPM);
+            ListingFields.bounded(parameters, "price_band_bps", PPM);
         final OperatorRequests.InstrumentDefinition definition = new OperatorRequests.InstrumentDefinition(
-            symbol, base.assetId(), quote.assetId(), tick, lot, AdminResource.steps(parameters, "min_quantity", base, lot, 1),
-            AdminResource.steps(parameters, "max_quantity", base, lot, Math.ceilDiv(interestLots, 4)), maxTicks,
-            AdminResource.amount(parameters, "min_notional", MIN_NOTIONAL, quote), VALUE_MAX,
-                AdminResource.makerFeePpm(parameters),
-            AdminResource.bounded(parameters, "taker_fee_ppm", PPM),
-                parameters.count("price_range_bps", RANGE_BASIS_POINTS, 10_000),
-            AdminResource.instrumentState(parameters.text("state", "TRADING")),
+            symbol, base.assetId(), quote.assetId(), tick, lot, ListingFields.steps(parameters, "min_quantity", base, lot, 1),
+            ListingFields.steps(parameters, "max_quantity", base, lot, Math.ceilDiv(interestLots, 4)), maxTicks,
+            ListingFields.amount(parameters, "min_notional", MIN_NOTIONAL, quote), VALUE_MAX,
+            ListingFields.makerFeePpm(parameters),
+            ListingFields.bounded(parameters, "taker_fee_ppm", PPM),
+            parameters.count("price_range_bps", RANGE_BASIS_POINTS, 10_000),
+            ListingFields.instrumentState(parameters.text("state", "TRADING")),
             new OperatorRequests.PriceBand(bandBasisPoints, false, 0, 0));
-        final Instrument instrument = AdminResource.market(definition, base, quote);
+        final Instrument instrument = SpotListing.market(definition, base, quote);
         final PerpetualTerms proposed = propose(parameters, instrument, interestLots, priceTicks * unit);
         return new PerpetualListing(definition, instrument, TermFields.read(parameters, instrument, proposed));
     }
