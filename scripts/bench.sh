@@ -2,7 +2,7 @@
 # ./bourse bench
 
 run_bench() { # a JVM tuned for speed: both compilers, a fixed heap with large pages, no GC threads
-  select_module benchmarks
+  select_module tests/benchmarks
   build >&2
   local main=io.bourse.benchmarks.Bench heap=(-Xms3g -Xmx3g -Xmn1500m)
   # Books are compared with the default inlining of the JVM, the whole exchange with the limits of jvm.options.

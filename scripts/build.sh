@@ -29,7 +29,7 @@ is_built() { # the build output exists and no source is newer
   [ -e "$STAMP" ] && [ -d "$TARGET/lib" ] || return 1
   local module sources=(pom.xml)
   for module in $(modules); do
-    case "$module" in system-tests | benchmarks | simulator) [ "$module" = "$MODULE" ] || continue ;; esac
+    case "$module" in tests/system-tests | tests/benchmarks | tests/simulator) [ "$module" = "$MODULE" ] || continue ;; esac
     sources+=("$module/pom.xml" "$module/src/main")
     [ ! -d "$ROOT/$module/src/build" ] || sources+=("$module/src/build")
   done

@@ -9,7 +9,7 @@ skip_chaos() { # reason: why hosts cannot be simulated with namespaces here
 run_chaos() {
   # Concurrent campaigns have the same process ids in their namespaces, so their perf data files would collide.
   HEAP=(-XX:+UseSerialGC -Xmx2g -XX:-UsePerfData)
-  local tool jar_path classes="$ROOT/system-tests/target/classes"
+  local tool jar_path classes="$ROOT/tests/system-tests/target/classes"
   case " $* " in
     *' --help '* | *' -h '*) ;;
     *)
@@ -43,20 +43,20 @@ run_chaos() {
 }
 
 build_chaos() { # like build, plus system-tests and the test classes of the oracle
-  local built="$ROOT/system-tests/target/chaos.stamp"
+  local built="$ROOT/tests/system-tests/target/chaos.stamp"
   if [ -z "${BOURSE_SKIP_BUILD:-}" ]; then
     is_built && [ -e "$built" ] && [ ! "$TARGET/bourse.stamp" -nt "$built" ] \
-      && [ -z "$(find "$ROOT"/system-tests/{pom.xml,src/main} "$ROOT"/{engine,cluster-node}/src/test -newer "$built" -print -quit)" ] \
+      && [ -z "$(find "$ROOT"/tests/system-tests/{pom.xml,src/main} "$ROOT"/{engine,cluster-node}/src/test -newer "$built" -print -quit)" ] \
       && return
     require_maven
     mkdir -p "$TARGET"
     echo "building what is missing or has changed (Maven log: $BUILD_LOG)"
     touch "$STAMP.new"
-    maven package -pl system-tests -am -DskipTests -Dcheckstyle.skip=true > "$BUILD_LOG" 2>&1 \
+    maven package -pl tests/system-tests -am -DskipTests -Dcheckstyle.skip=true > "$BUILD_LOG" 2>&1 \
       || fail "the build failed; the Maven log is $BUILD_LOG"
     mv "$STAMP.new" "$STAMP"
     touch "$built"
   fi
-  [[ -d "$TARGET/lib" && -d "$ROOT/system-tests/target/classes" ]] \
+  [[ -d "$TARGET/lib" && -d "$ROOT/tests/system-tests/target/classes" ]] \
     || fail "BOURSE_SKIP_BUILD is set and nothing is built: run mvn package, or unset it"
 }

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Copies the named folders of system-tests/src/test/resources to system-tests/target/npm, and installs their packages there. What
-# is installed already is kept.
+# Copies the named folders of the resources of tests/system-tests to its target/npm, and installs their packages there. What is
+# installed already is kept.
 set -euo pipefail
-cd "$(dirname "${BASH_SOURCE[0]}")/../system-tests"
+cd "$(dirname "${BASH_SOURCE[0]}")/../tests/system-tests"
 
 for name in "$@"; do
   folder="target/npm/$name"

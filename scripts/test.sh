@@ -10,6 +10,13 @@ PARALLEL=(--threads 2 "$NO_RESUME")
 FAST_TESTS=(-pl cluster-node -am -Dfuzz.seeds=100 -Dsurefire.failIfNoSpecifiedTests=false
   "-Dtest=io/bourse/wire/*Test,io/bourse/config/*Test,io/bourse/engine/**/*Test,io/bourse/accounts/**/*Test,io/bourse/derivatives/**/*Test,io/bourse/service/*Test,!PlantedDefectsTest")
 
+built() { # a pattern: prints the paths that match it in the target folder of any module
+  local module
+  for module in $(modules); do
+    compgen -G "$module/target/$1" || true
+  done
+}
+
 count_of() { # names of elements, module: their number in its reports, whose totals leave out nested classes
   { grep -Ehs "^ *<($1)[ />]" "$2"/target/{surefire,failsafe}-reports/TEST-*.xml || true; } | awk 'END { print NR }'
 }
@@ -20,7 +27,7 @@ show_errors() { # Maven log: in the list of failed tests, only the first line of
 }
 
 unexpected_skips() { # prints the skipped tests that .ci/skipped.txt does not name
-  { cat ./*/target/surefire-reports/TEST-*.xml 2> /dev/null || true; } \
+  built 'surefire-reports/TEST-*.xml' | xargs cat \
     | awk -F'"' '/^ *<testcase / { test = $4 "#" $2 } /^ *<skipped/ { print test }' \
     | { grep -vFf <(grep -v '^#' .ci/skipped.txt) || true; }
 }
@@ -44,7 +51,7 @@ run_test() {
   [ "$*" != "$SLOW_TESTS" ] || in_background 'bash scripts/install-npm.sh chains clients fix-engines; bash scripts/build-releases.sh'
   local log="$ROOT/target/bourse-test.log" result=0 module
   mkdir -p "$ROOT/target"
-  rm -rf ./*/target/surefire-reports ./*/target/failsafe-reports ./*/target/figures.txt
+  { built '*-reports'; built figures.txt; } | xargs rm -rf
   lint "$@" &
   local linting=$!
   [ "$#" -gt 0 ] || set -- -Dcheckstyle.skip
@@ -52,24 +59,24 @@ run_test() {
   maven verify "$@" "${PARALLEL[@]}" 2>&1 | tee "$log" | SHOW_TESTS=1 show_progress || result=1
   local total=0 failed=0 skipped=0 t f s
   echo
-  printf '%-16s %8s %8s %8s\n' module tests failed skipped
+  printf '%-20s %8s %8s %8s\n' module tests failed skipped
   for module in $(modules); do
     t=$(count_of testcase "$module")
     f=$(count_of 'failure|error' "$module")
     s=$(count_of skipped "$module")
-    printf '%-16s %8d %8d %8d\n' "$module" "$t" "$f" "$s"
+    printf '%-20s %8d %8d %8d\n' "$module" "$t" "$f" "$s"
     total=$((total + t)) failed=$((failed + f)) skipped=$((skipped + s))
   done
-  printf '%-16s %8d %8d %8d   in %d s\n' total "$total" "$failed" "$skipped" "$SECONDS"
-  if compgen -G './*/target/figures.txt' > /dev/null; then
+  printf '%-20s %8d %8d %8d   in %d s\n' total "$total" "$failed" "$skipped" "$SECONDS"
+  if [ -n "$(built 'figures.txt')" ]; then
     echo
     echo "counted and measured on the way:"
-    awk '!seen[$0]++ { print "  " substr($0, 1, 158) }' ./*/target/figures.txt
+    built figures.txt | xargs awk '!seen[$0]++ { print "  " substr($0, 1, 158) }'
   fi
-  if compgen -G './*/target/surefire-reports/TEST-*.xml' > /dev/null; then
+  if [ -n "$(built 'surefire-reports/TEST-*.xml')" ]; then
     echo
     echo "slowest classes:"
-    sed -n 's/.*<testsuite .* name="io.bourse.\([^"]*\)" time="\([0-9.]*\)".*/\2 \1/p' ./*/target/surefire-reports/TEST-*.xml \
+    built 'surefire-reports/TEST-*.xml' | xargs sed -n 's/.*<testsuite .* name="io.bourse.\([^"]*\)" time="\([0-9.]*\)".*/\2 \1/p' \
       | sort -rn | awk 'NR <= 15 { printf "%6d s  %s\n", $1, $2 }'
   fi
   [ "$result" -eq 0 ] || show_errors "$log"

@@ -9,7 +9,7 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
-import io.bourse.gateway.users.MasterKeyRotation;
+import io.bourse.gateway.business.users.MasterKeyRotation;
 import io.bourse.net.Authorities;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

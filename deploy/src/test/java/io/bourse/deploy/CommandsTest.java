@@ -8,7 +8,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.roles.ControlPort;
 import io.bourse.deploy.roles.MemberState;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

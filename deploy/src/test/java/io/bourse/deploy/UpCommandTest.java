@@ -2,7 +2,7 @@ package io.bourse.deploy;
 
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Settings;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

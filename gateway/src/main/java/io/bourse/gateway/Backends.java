@@ -1,9 +1,9 @@
 package io.bourse.gateway;
 
 import io.bourse.client.ClusterTransport;
-import io.bourse.gateway.core.Freshness;
-import io.bourse.gateway.http.WebFile;
-import io.bourse.gateway.tcp.EventLoops;
+import io.bourse.gateway.trading.catalogue.Freshness;
+import io.bourse.gateway.transport.http.WebFile;
+import io.bourse.gateway.transport.tcp.EventLoops;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.EarlierAccounts;
 import io.bourse.persistence.query.History;

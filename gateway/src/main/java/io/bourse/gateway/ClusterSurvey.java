@@ -2,7 +2,7 @@ package io.bourse.gateway;
 
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.cluster.ClusterAgent;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.transport.request.Json;
 
 import java.net.URI;
 import java.net.http.HttpClient;

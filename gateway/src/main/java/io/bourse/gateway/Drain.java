@@ -1,8 +1,8 @@
 package io.bourse.gateway;
 
-import io.bourse.gateway.session.ClientSessions;
-import io.bourse.gateway.tcp.DrainStep;
-import io.bourse.gateway.tcp.ListeningPort;
+import io.bourse.gateway.trading.ClientSessions;
+import io.bourse.gateway.transport.tcp.DrainStep;
+import io.bourse.gateway.transport.tcp.ListeningPort;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

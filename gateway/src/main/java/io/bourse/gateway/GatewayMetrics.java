@@ -1,8 +1,8 @@
 package io.bourse.gateway;
 
 import io.bourse.client.cluster.ClusterRequests;
-import io.bourse.gateway.core.Freshness;
-import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.trading.catalogue.Freshness;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.StoredOrders;
 import io.micrometer.core.instrument.Gauge;

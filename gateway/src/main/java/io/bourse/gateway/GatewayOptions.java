@@ -1,11 +1,11 @@
 package io.bourse.gateway;
 
 import io.bourse.client.ClientOptions;
-import io.bourse.gateway.core.Brand;
-import io.bourse.gateway.http.Proxies;
-import io.bourse.gateway.http.RateLimits;
-import io.bourse.gateway.identity.Identity;
-import io.bourse.gateway.mail.MailOptions;
+import io.bourse.gateway.business.mail.MailOptions;
+import io.bourse.gateway.transport.http.Brand;
+import io.bourse.gateway.transport.http.Proxies;
+import io.bourse.gateway.transport.http.RateLimits;
+import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.media.DedicatedCores;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;

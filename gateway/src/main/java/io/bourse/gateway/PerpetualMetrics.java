@@ -3,7 +3,7 @@ package io.bourse.gateway;
 import io.bourse.client.Instrument;
 import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Mark;
-import io.bourse.gateway.core.Futures;
+import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.schema.InstrumentState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

@@ -2,11 +2,11 @@ package io.bourse.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.testing.FuturesStream;
 import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
-import io.bourse.gateway.users.Users;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;

@@ -5,7 +5,7 @@ import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.media.MediaDriverSettings;
 
 import java.io.IOException;

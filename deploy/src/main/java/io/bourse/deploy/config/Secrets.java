@@ -2,7 +2,7 @@ package io.bourse.deploy.config;
 
 import io.bourse.config.ClusterKey;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.gateway.users.Users;
+import io.bourse.gateway.business.users.Users;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.bourse.config.Durability;
 import io.bourse.config.ProfileOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.gateway.CompatibilityOptions;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 
 import java.io.IOException;
 import java.net.URI;

@@ -14,8 +14,8 @@ import io.bourse.deploy.roles.Roles;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.deploy.servers.Servers;
-import io.bourse.gateway.identity.Identity;
-import io.bourse.gateway.v1.KindOfExchange;
+import io.bourse.gateway.api.rest.KindOfExchange;
+import io.bourse.gateway.transport.identity.Identity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,8 +8,8 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
-import io.bourse.gateway.users.AuditLog;
-import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.business.users.AuditLog;
+import io.bourse.gateway.business.users.Registry;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -13,7 +13,7 @@ import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.wallet.Wallet;
 import io.bourse.wallet.WalletFolder;
 import org.agrona.CloseHelper;

@@ -2,7 +2,7 @@ package io.bourse.deploy.local;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.Settings;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 
 import java.util.Optional;
 

@@ -7,7 +7,7 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.deploy.servers.Servers;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.SignUps;
 import io.bourse.persistence.query.EarlierAccounts;

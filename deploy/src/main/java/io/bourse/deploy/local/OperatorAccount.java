@@ -10,9 +10,9 @@ import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.servers.RunFile;
-import io.bourse.gateway.identity.Identity;
-import io.bourse.gateway.users.Registry;
-import io.bourse.gateway.users.Users;
+import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.business.users.Users;
+import io.bourse.gateway.transport.identity.Identity;
 
 import java.io.IOException;
 import java.nio.file.Files;

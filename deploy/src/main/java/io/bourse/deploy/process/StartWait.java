@@ -1,7 +1,7 @@
 package io.bourse.deploy.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.bourse.gateway.users.WrongMasterKeyException;
+import io.bourse.gateway.business.users.WrongMasterKeyException;
 
 import java.util.HashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.servers.RunFile;
-import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.business.users.Registry;
 
 /** Tells the members about backups. They serve the metrics, because a job that ends has no place for them. */
 final class BackupMetrics {

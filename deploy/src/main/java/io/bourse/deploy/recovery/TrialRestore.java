@@ -13,9 +13,9 @@ import io.bourse.deploy.roles.Roles;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Servers;
-import io.bourse.gateway.users.Registry;
-import io.bourse.gateway.users.Users;
-import io.bourse.gateway.users.WrongMasterKeyException;
+import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.business.users.Users;
+import io.bourse.gateway.business.users.WrongMasterKeyException;
 import io.bourse.persistence.admin.ExportHeader;
 import io.bourse.persistence.database.Postgres;
 

@@ -8,7 +8,7 @@ import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.recovery.store.BackupStore;
-import io.bourse.gateway.users.MasterKeyRotation;
+import io.bourse.gateway.business.users.MasterKeyRotation;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.persistence.admin.ExportHeader;

@@ -10,7 +10,7 @@ import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 
 import java.io.IOException;
 import java.nio.file.Files;

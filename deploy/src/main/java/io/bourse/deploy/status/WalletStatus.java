@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
-import io.bourse.gateway.custody.WalletHealth;
-import io.bourse.gateway.users.RefusedException;
-import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.business.custody.WalletHealth;
+import io.bourse.gateway.business.users.RefusedException;
+import io.bourse.gateway.business.users.Registry;
 
 import java.io.PrintStream;
 import java.time.Duration;

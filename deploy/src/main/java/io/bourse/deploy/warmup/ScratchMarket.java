@@ -9,8 +9,8 @@ import io.bourse.client.cluster.OperatorRequests;
 import io.bourse.client.cluster.OperatorRequests.InstrumentDefinition;
 import io.bourse.client.cluster.OperatorRequests.PriceBand;
 import io.bourse.client.rest.RestClient;
-import io.bourse.gateway.users.Registry;
-import io.bourse.gateway.users.Users;
+import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.business.users.Users;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.InstrumentState;
 

@@ -2,7 +2,7 @@ package io.bourse.deploy.local;
 
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.persistence.database.SignUps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

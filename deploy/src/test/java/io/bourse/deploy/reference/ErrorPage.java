@@ -2,13 +2,13 @@ package io.bourse.deploy.reference;
 
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.RejectReason;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.request.AccessCode;
-import io.bourse.gateway.request.ErrorCode;
-import io.bourse.gateway.request.RequestCode;
-import io.bourse.gateway.request.RequestErrors;
-import io.bourse.gateway.request.ServerCode;
-import io.bourse.gateway.request.TradingCode;
+import io.bourse.gateway.transport.http.HttpErrors;
+import io.bourse.gateway.transport.request.AccessCode;
+import io.bourse.gateway.transport.request.ErrorCode;
+import io.bourse.gateway.transport.request.RequestCode;
+import io.bourse.gateway.transport.request.RequestErrors;
+import io.bourse.gateway.transport.request.ServerCode;
+import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.ResultCode;
 
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class ErrorPage {
     private static final String SCENARIOS = "engine/src/test/resources/scenarios";
     /** These packages translate errors into the codes of their own protocols. */
-    private static final List<String> OTHER_PROTOCOLS = List.of("v3", "fix", "binary");
+    private static final List<String> OTHER_PROTOCOLS = List.of("binance", "fix", "binary");
     private static final int REASONS_PER_CODE = 3;
     /** Every code by the name under which the source refers to it. */
     private static final Map<String, ErrorCode> CODES = Stream.of(ErrorCode.class.getPermittedSubclasses())
@@ -97,8 +97,10 @@ final class ErrorPage {
 
     private static List<List<String>> gatewayErrors(final Path root) throws IOException {
         final List<Path> folders;
-        try (Stream<Path> packages = Files.list(root.resolve("gateway/src/main/java/io/bourse/gateway"))) {
-            folders = packages.filter(folder -> !OTHER_PROTOCOLS.contains(folder.getFileName().toString())).sorted().toList();
+        final Path gateway = root.resolve("gateway/src/main/java/io/bourse/gateway");
+        try (Stream<Path> parts = Stream.concat(Files.list(gateway), Files.list(gateway.resolve("api")))) {
+            folders = parts.filter(part -> !part.endsWith("api"))
+                .filter(part -> !OTHER_PROTOCOLS.contains(part.getFileName().toString())).sorted().toList();
         }
         final Map<String, List<GatewayError>> byCode =
             Stream.concat(Sources.calls(folders, "Code.").stream().flatMap(ErrorPage::error), COMPUTED.stream())

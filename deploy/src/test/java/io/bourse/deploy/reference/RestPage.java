@@ -3,7 +3,7 @@ package io.bourse.deploy.reference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.gateway.Wiring;
-import io.bourse.gateway.http.Route;
+import io.bourse.gateway.transport.http.Route;
 
 import java.io.IOException;
 import java.util.ArrayList;

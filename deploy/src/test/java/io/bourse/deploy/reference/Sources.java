@@ -9,7 +9,7 @@ import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
-import io.bourse.gateway.request.OrderField;
+import io.bourse.gateway.transport.request.OrderField;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.servers.ServerAddresses;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.marketdata.MarketDataOptions;
 import io.bourse.node.ClusterNode;
 import io.bourse.node.NodeOptions;

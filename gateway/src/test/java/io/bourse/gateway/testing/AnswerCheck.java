@@ -2,7 +2,7 @@ package io.bourse.gateway.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.transport.request.Json;
 
 import java.net.http.HttpResponse;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.bourse.gateway.testing;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.gateway.fix.Dictionary;
+import io.bourse.gateway.api.fix.Dictionary;
 import quickfix.ApplicationAdapter;
 import quickfix.DefaultMessageFactory;
 import quickfix.FieldMap;

@@ -3,10 +3,10 @@ package io.bourse.deploy.admin.doctor;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.ClusterOperator;
-import io.bourse.gateway.users.RefusedException;
-import io.bourse.gateway.users.Registry;
-import io.bourse.gateway.users.Users;
-import io.bourse.gateway.users.WrongMasterKeyException;
+import io.bourse.gateway.business.users.RefusedException;
+import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.business.users.Users;
+import io.bourse.gateway.business.users.WrongMasterKeyException;
 import io.bourse.persistence.database.Postgres;
 
 import java.io.IOException;

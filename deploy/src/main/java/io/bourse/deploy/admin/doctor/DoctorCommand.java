@@ -10,7 +10,7 @@ import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

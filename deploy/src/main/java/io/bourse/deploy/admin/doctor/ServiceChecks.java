@@ -10,7 +10,7 @@ import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
 import io.bourse.deploy.status.WalletStatus;
-import io.bourse.gateway.custody.WalletHealth;
+import io.bourse.gateway.business.custody.WalletHealth;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.net.Authorities;

@@ -7,7 +7,7 @@ import io.bourse.client.Decimals;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.engine.Engine;
-import io.bourse.gateway.session.OrderLog;
+import io.bourse.gateway.trading.books.OrderLog;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.StateAtEvent;
 import io.bourse.wire.PackedAscii;

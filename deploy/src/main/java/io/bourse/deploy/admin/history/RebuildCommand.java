@@ -7,7 +7,7 @@ import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
-import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.business.users.Registry;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.RebuildRequest;
 import io.bourse.node.exit.NodeException;

@@ -11,7 +11,7 @@ import io.bourse.deploy.servers.Stores;
 import io.bourse.deploy.status.WalletStatus;
 import io.bourse.derivatives.PerpetualViews;
 import io.bourse.engine.Engine;
-import io.bourse.gateway.custody.WalletHealth;
+import io.bourse.gateway.business.custody.WalletHealth;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.marketdata.StoredBooks;

@@ -5,7 +5,7 @@ import io.bourse.derivatives.PerpetualViews;
 import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
-import io.bourse.gateway.custody.WalletHealth;
+import io.bourse.gateway.business.custody.WalletHealth;
 import io.bourse.marketdata.StoredBooks;
 import io.bourse.persistence.admin.StoredState;
 import io.bourse.persistence.admin.StoredState.Columns;

@@ -1,15 +1,15 @@
 package io.bourse.deploy.admin.importing;
 
 import io.bourse.client.Asset;
-import io.bourse.gateway.custody.AssetTerms;
-import io.bourse.gateway.sheets.Column;
-import io.bourse.gateway.sheets.Column.Use;
-import io.bourse.gateway.sheets.Header;
-import io.bourse.gateway.sheets.Heading;
-import io.bourse.gateway.sheets.Numbers;
-import io.bourse.gateway.sheets.Sheet;
-import io.bourse.gateway.sheets.Sheet.Line;
-import io.bourse.gateway.sheets.Spellings;
+import io.bourse.gateway.business.custody.AssetTerms;
+import io.bourse.gateway.business.sheets.Column;
+import io.bourse.gateway.business.sheets.Column.Use;
+import io.bourse.gateway.business.sheets.Header;
+import io.bourse.gateway.business.sheets.Heading;
+import io.bourse.gateway.business.sheets.Numbers;
+import io.bourse.gateway.business.sheets.Sheet;
+import io.bourse.gateway.business.sheets.Sheet.Line;
+import io.bourse.gateway.business.sheets.Spellings;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;

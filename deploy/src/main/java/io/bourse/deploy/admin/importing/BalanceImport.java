@@ -5,11 +5,11 @@ import io.bourse.accounts.data.ImportIds;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
-import io.bourse.gateway.core.IdempotencyIds;
-import io.bourse.gateway.custody.AssetTerms;
-import io.bourse.gateway.sheets.Column;
-import io.bourse.gateway.sheets.Problems;
-import io.bourse.gateway.sheets.Sheet.Line;
+import io.bourse.gateway.business.custody.AssetTerms;
+import io.bourse.gateway.business.sheets.Column;
+import io.bourse.gateway.business.sheets.Problems;
+import io.bourse.gateway.business.sheets.Sheet.Line;
+import io.bourse.gateway.trading.orders.IdempotencyIds;
 import io.bourse.persistence.query.Holdings;
 
 import java.util.ArrayList;

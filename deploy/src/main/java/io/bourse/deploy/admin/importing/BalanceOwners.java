@@ -3,9 +3,9 @@ package io.bourse.deploy.admin.importing;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Message.Page;
 import io.bourse.accounts.data.Row;
-import io.bourse.gateway.sheets.Column;
-import io.bourse.gateway.sheets.Problems;
-import io.bourse.gateway.sheets.Sheet.Line;
+import io.bourse.gateway.business.sheets.Column;
+import io.bourse.gateway.business.sheets.Problems;
+import io.bourse.gateway.business.sheets.Sheet.Line;
 
 import java.util.HashMap;
 import java.util.HashSet;

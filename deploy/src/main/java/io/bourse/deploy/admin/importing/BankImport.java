@@ -3,12 +3,12 @@ package io.bourse.deploy.admin.importing;
 import io.bourse.accounts.data.BankRows.Booking;
 import io.bourse.client.Asset;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.gateway.bank.Entry;
-import io.bourse.gateway.bank.StatementImport;
-import io.bourse.gateway.request.RequestError;
-import io.bourse.gateway.request.RequestErrors;
-import io.bourse.gateway.sheets.Spellings;
-import io.bourse.gateway.users.RefusedException;
+import io.bourse.gateway.business.bank.Entry;
+import io.bourse.gateway.business.bank.StatementImport;
+import io.bourse.gateway.business.sheets.Spellings;
+import io.bourse.gateway.business.users.RefusedException;
+import io.bourse.gateway.transport.request.RequestError;
+import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.persistence.query.Overview;
 
 import java.nio.file.Path;

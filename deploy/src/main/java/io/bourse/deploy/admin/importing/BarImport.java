@@ -1,14 +1,14 @@
 package io.bourse.deploy.admin.importing;
 
 import io.bourse.client.Instrument;
-import io.bourse.gateway.sheets.Column;
-import io.bourse.gateway.sheets.Column.Use;
-import io.bourse.gateway.sheets.Heading;
-import io.bourse.gateway.sheets.Numbers;
-import io.bourse.gateway.sheets.Sheet;
-import io.bourse.gateway.sheets.Sheet.Line;
-import io.bourse.gateway.sheets.Spellings;
-import io.bourse.gateway.sheets.Times;
+import io.bourse.gateway.business.sheets.Column;
+import io.bourse.gateway.business.sheets.Column.Use;
+import io.bourse.gateway.business.sheets.Heading;
+import io.bourse.gateway.business.sheets.Numbers;
+import io.bourse.gateway.business.sheets.Sheet;
+import io.bourse.gateway.business.sheets.Sheet.Line;
+import io.bourse.gateway.business.sheets.Spellings;
+import io.bourse.gateway.business.sheets.Times;
 import io.bourse.persistence.admin.PastBars;
 import io.bourse.persistence.database.KlineInterval;
 import io.bourse.persistence.query.History.KlineRow;

@@ -5,7 +5,7 @@ import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
-import io.bourse.gateway.sheets.Spellings;
+import io.bourse.gateway.business.sheets.Spellings;
 import io.bourse.persistence.admin.PastBars;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.Overview;

@@ -1,7 +1,7 @@
 package io.bourse.deploy.admin.importing;
 
 import io.bourse.deploy.process.RowProgress;
-import io.bourse.gateway.sheets.Source;
+import io.bourse.gateway.business.sheets.Source;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.bourse.deploy.admin.importing;
 
-import io.bourse.gateway.sheets.Column;
-import io.bourse.gateway.sheets.Sheet;
+import io.bourse.gateway.business.sheets.Column;
+import io.bourse.gateway.business.sheets.Sheet;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,17 +2,17 @@ package io.bourse.deploy.admin.importing;
 
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Row;
-import io.bourse.gateway.core.IdempotencyIds;
-import io.bourse.gateway.sheets.Column;
-import io.bourse.gateway.sheets.Column.Use;
-import io.bourse.gateway.sheets.Heading;
-import io.bourse.gateway.sheets.Numbers;
-import io.bourse.gateway.sheets.Problems;
-import io.bourse.gateway.sheets.Sheet;
-import io.bourse.gateway.sheets.Sheet.Line;
-import io.bourse.gateway.sheets.Spellings;
-import io.bourse.gateway.users.Mailboxes;
-import io.bourse.gateway.users.Users;
+import io.bourse.gateway.business.sheets.Column;
+import io.bourse.gateway.business.sheets.Column.Use;
+import io.bourse.gateway.business.sheets.Heading;
+import io.bourse.gateway.business.sheets.Numbers;
+import io.bourse.gateway.business.sheets.Problems;
+import io.bourse.gateway.business.sheets.Sheet;
+import io.bourse.gateway.business.sheets.Sheet.Line;
+import io.bourse.gateway.business.sheets.Spellings;
+import io.bourse.gateway.business.users.Mailboxes;
+import io.bourse.gateway.business.users.Users;
+import io.bourse.gateway.trading.orders.IdempotencyIds;
 
 import java.nio.file.Path;
 import java.text.Normalizer;

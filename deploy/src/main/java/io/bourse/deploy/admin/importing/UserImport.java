@@ -4,8 +4,8 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Message.Page;
 import io.bourse.accounts.data.Row;
-import io.bourse.gateway.sheets.Sheet;
-import io.bourse.gateway.sheets.Sheet.Line;
+import io.bourse.gateway.business.sheets.Sheet;
+import io.bourse.gateway.business.sheets.Sheet.Line;
 import io.bourse.persistence.query.Holdings;
 
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.local.AllInOne;
 import io.bourse.deploy.process.Progress;
-import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.transport.identity.Identity;
 
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.bourse.deploy.admin.importing;
 
 import io.bourse.client.Asset;
-import io.bourse.gateway.sheets.Spellings;
+import io.bourse.gateway.business.sheets.Spellings;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,9 +2,9 @@ package io.bourse.deploy.admin.importing;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
-import io.bourse.gateway.sheets.Numbers;
-import io.bourse.gateway.sheets.Sheet;
-import io.bourse.gateway.sheets.Spellings;
+import io.bourse.gateway.business.sheets.Numbers;
+import io.bourse.gateway.business.sheets.Sheet;
+import io.bourse.gateway.business.sheets.Spellings;
 import io.bourse.persistence.query.History.KlineRow;
 import io.bourse.schema.InstrumentState;
 import org.junit.jupiter.api.Test;

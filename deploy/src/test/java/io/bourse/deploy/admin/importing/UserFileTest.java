@@ -1,6 +1,6 @@
 package io.bourse.deploy.admin.importing;
 
-import io.bourse.gateway.sheets.Spellings;
+import io.bourse.gateway.business.sheets.Spellings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

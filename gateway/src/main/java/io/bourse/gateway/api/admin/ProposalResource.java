@@ -1,0 +1,148 @@
+package io.bourse.gateway.api.admin;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.gateway.api.rest.Done;
+import io.bourse.gateway.api.rest.UserLookup;
+import io.bourse.gateway.business.consent.StrictControls;
+import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.trading.catalogue.Catalogue;
+import io.bourse.gateway.trading.orders.ReadYourWrites;
+import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.Route;
+import io.bourse.gateway.transport.request.AccountCode;
+import io.bourse.gateway.transport.request.Field;
+import io.bourse.gateway.transport.request.OrNull;
+import io.bourse.gateway.transport.request.Parameters;
+import io.bourse.persistence.query.Overview;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static io.bourse.gateway.transport.http.Answering.many;
+import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.identity.Access.INSPECT;
+import static io.bourse.gateway.transport.identity.Access.OPERATE;
+
+/** The setting for strict controls, and everything that waits for a second operator. */
+public final class ProposalResource {
+    private static final String CONTROLS = "/api/v1/admin/controls";
+    private static final String PROPOSALS = "/api/v1/admin/proposals";
+    private static final int PAYMENTS_MAX = 1_000;
+
+    private final Catalogue catalogue;
+    private final Overview overview;
+    private final ReadYourWrites readYourWrites;
+    private final Registry registry;
+    private final StrictControls controls;
+
+    /** What a proposal is about. */
+    enum Kind { REQUEST, DEPOSIT, FEES, CORRECTION, WITHDRAWAL }
+
+    public ProposalResource(
+        final Catalogue catalogue, final Registry registry, final Overview overview, final ReadYourWrites readYourWrites) {
+        this.catalogue = catalogue;
+        this.overview = overview;
+        this.readYourWrites = readYourWrites;
+        this.registry = registry;
+        controls = new StrictControls(registry);
+    }
+
+    public List<Route> routes() {
+        return List.of(
+            Route.get(CONTROLS, INSPECT, one(Controls.class, call -> new Controls(controls.areOn()))),
+            Route.post(CONTROLS, OPERATE, one(Controls.class, this::set), Field.flag("is_strict")),
+            Route.get(PROPOSALS, INSPECT, many(Proposal.class, call -> list())),
+            Route.delete(PROPOSALS + "/{id}", OPERATE, one(Done.class, this::retract)));
+    }
+
+    private Controls set(final HttpCall call) {
+        final boolean isStrict = Boolean.parseBoolean(call.parameters().required("is_strict"));
+        call.was("is_strict", controls.areOn());
+        controls.execute(call, new Command.SetControls(isStrict));
+        return new Controls(isStrict);
+    }
+
+    private Done retract(final HttpCall call) {
+        final String id = call.parameters().required("id");
+        if (!UserLookup.isUuid(id) || !registry.executeUnless(Refusal.UNKNOWN, new Command.Retract(UUID.fromString(id)))) {
+            throw AccountCode.UNKNOWN_PROPOSAL.error("No proposal with this id is waiting.");
+        }
+        return new Done("Withdrew Proposal");
+    }
+
+    private List<Proposal> list() {
+        return Stream.of(requests(), payments(), corrections(), approvals()).flatMap(each -> each)
+            .sorted(Comparator.comparingLong(Proposal::timestamp)).toList();
+    }
+
+    private Stream<Proposal> requests() {
+        return registry.list(Row.Proposal.class, Index.PROPOSAL.path()).stream()
+            .map(it -> proposal(it.proposalId(), Kind.REQUEST, it.request(), it.proposedBy(), it.proposed(), it.due()));
+    }
+
+    /** A deposit that a wallet has reported is no proposal of an operator. */
+    private Stream<Proposal> payments() {
+        return registry.list(Row.Payee.class, Index.PAYEE.path(), null, PAYMENTS_MAX).stream()
+            .filter(payee -> registry.get(Row.Deposit.class, Index.DEPOSIT.path(payee.idempotencyId())).isEmpty())
+            .flatMap(payee -> registry.list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(payee.idempotencyId()))
+                .stream().map(it -> proposal(it.idempotencyId(), payee.isOfFees() ? Kind.FEES : Kind.DEPOSIT,
+                    request(payee, it.amount()), it.userId(), it.approved(), null)));
+    }
+
+    private String request(final Row.Payee payee, final long amount) {
+        return "POST /api/v1/admin/users/" + payee.toUserId() + (payee.isOfFees() ? "/fees" : "/deposit") + Parameters.asQuery(
+            Map.of("asset", payee.asset(), "quantity", quantity(payee.asset(), amount), "reference", payee.reference()));
+    }
+
+    private Stream<Proposal> corrections() {
+        final List<Row.Correction> waiting =
+            registry.list(Row.Correction.class, Index.CORRECTION.path()).stream().filter(it -> it.approved() == null).toList();
+        if (waiting.isEmpty()) {
+            return Stream.empty();
+        }
+        readYourWrites.awaitAll();
+        final Map<Long, Overview.Person> people =
+            overview.people(waiting.stream().map(Row.Correction::accountId).toList());
+        return waiting.stream().map(it -> proposal(it.idempotencyId(), Kind.CORRECTION,
+            "POST /api/v1/admin/users/" + people.get(it.accountId()).userId() + "/corrections" + Parameters.asQuery(Map.of(
+                "direction", it.amount() > 0 ? "CREDIT" : "DEBIT", "asset", it.asset(), "reason", it.reason(),
+                "quantity", quantity(it.asset(), Math.abs(it.amount())), "reference", it.reference())),
+            it.proposedBy(), it.proposed(), null));
+    }
+
+    /** Only a withdrawal with a single approval can still be waiting. */
+    private Stream<Proposal> approvals() {
+        return registry.list(Row.Approval.class, Index.APPROVAL.path()).stream()
+            .collect(Collectors.groupingBy(Row.Approval::idempotencyId)).values().stream()
+            .filter(all -> all.size() < Row.Approval.NEEDED).map(List::getFirst)
+            .flatMap(it -> registry.get(Row.Target.class, Index.TARGET.path(it.idempotencyId())).stream()
+                .filter(target -> target.status() == Row.Target.State.PENDING && target.needsApproval())
+                .map(target -> proposal(it.idempotencyId(), Kind.WITHDRAWAL,
+                    "POST /api/v1/admin/approvals/" + target.withdrawalId(), it.userId(), it.approved(), null)));
+    }
+
+    private String quantity(final String asset, final long amount) {
+        return catalogue.asset(asset).amountText(amount);
+    }
+
+    private static Proposal proposal(
+        final UUID id, final Kind kind, final String request, final UUID operatorId, final Instant time, final Instant due) {
+        return new Proposal(id.toString(), kind.name(), request, operatorId.toString(), time.toEpochMilli(),
+            due == null ? null : due.toEpochMilli());
+    }
+
+    record Controls(boolean isStrict) {
+    }
+
+    record Proposal(
+        String proposalId, String proposalType, String proposedRequest, String proposedBy, long timestamp, @OrNull Long due) {
+    }
+}

@@ -1,0 +1,376 @@
+package io.bourse.gateway.api.fix;
+
+import io.bourse.client.Asset;
+import io.bourse.gateway.transport.request.AccessCode;
+import io.bourse.gateway.transport.request.RequestError;
+import io.bourse.gateway.transport.request.TradingCode;
+import quickfix.FieldMap;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.AvgPx;
+import quickfix.field.BusinessRejectReason;
+import quickfix.field.BusinessRejectRefID;
+import quickfix.field.ClOrdID;
+import quickfix.field.CommCurrency;
+import quickfix.field.CommType;
+import quickfix.field.Commission;
+import quickfix.field.CumQty;
+import quickfix.field.CxlQty;
+import quickfix.field.CxlRejReason;
+import quickfix.field.CxlRejResponseTo;
+import quickfix.field.ExecID;
+import quickfix.field.ExecType;
+import quickfix.field.LeavesQty;
+import quickfix.field.ListID;
+import quickfix.field.ListOrderStatus;
+import quickfix.field.ListStatusText;
+import quickfix.field.ListStatusType;
+import quickfix.field.MassCancelRejectReason;
+import quickfix.field.MassCancelRequestType;
+import quickfix.field.MassCancelResponse;
+import quickfix.field.MsgSeqNum;
+import quickfix.field.MsgType;
+import quickfix.field.NoOrders;
+import quickfix.field.NoRpts;
+import quickfix.field.OrdRejReason;
+import quickfix.field.OrdStatus;
+import quickfix.field.OrdStatusReqID;
+import quickfix.field.OrdType;
+import quickfix.field.OrderID;
+import quickfix.field.OrderQty;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.Price;
+import quickfix.field.QuoteID;
+import quickfix.field.QuoteStatus;
+import quickfix.field.RefMsgType;
+import quickfix.field.RefSeqNum;
+import quickfix.field.RefTagID;
+import quickfix.field.RptSeq;
+import quickfix.field.SecondaryClOrdID;
+import quickfix.field.SendingTime;
+import quickfix.field.SessionRejectReason;
+import quickfix.field.Side;
+import quickfix.field.StopPx;
+import quickfix.field.Symbol;
+import quickfix.field.Text;
+import quickfix.field.TimeInForce;
+import quickfix.field.TotNoOrders;
+import quickfix.field.TotalAffectedOrders;
+
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+
+/** Creates the messages that clients receive about their orders and requests. */
+final class Answers {
+    static final RequestError LATE = AccessCode.BAD_TIMESTAMP.error("SendingTime accuracy problem");
+    /** The order of a request with PossResend may have ended, which only PostgreSQL knows. It must not be called rejected. */
+    static final RequestError MAYBE_ENTERED =
+        TradingCode.MAYBE_ENTERED.error(
+            "This message was not executed. Whether an earlier one was is not known: ask for the status.");
+
+    static final RequestError READ_ONLY = AccessCode.SCOPE_MISSING.error("The API key does not have the scope TRADE.");
+    /** OrderID of answers without an order. */
+    static final String NO_ORDER = "NONE";
+
+    /** Values of QuoteStatus. */
+    private static final int CANCELED_FOR_SYMBOL = 1;
+    private static final int CANCELED_ALL = 4;
+
+    private Answers() {
+    }
+
+    /** MsgType. */
+    static String type(final Message message) {
+        return message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow();
+    }
+
+    static Message of(final String type) {
+        final Message message = new Message();
+        message.getHeader().setString(MsgType.FIELD, type);
+        return message;
+    }
+
+    /** An entry of a repeating group, which may have these fields in this order. */
+    static Group entry(final int countTag, final int... tags) {
+        return new Group(countTag, tags[0], tags);
+    }
+
+    static LocalDateTime time(final long timeNs) {
+        return LocalDateTime.ofInstant(Instant.EPOCH.plusNanos(timeNs), ZoneOffset.UTC);
+    }
+
+    static void setFee(final FieldMap fields, final Asset asset, final long fee) {
+        fields.setString(Commission.FIELD, asset.amountText(fee));
+        fields.setChar(CommType.FIELD, CommType.ABSOLUTE);
+        fields.setString(CommCurrency.FIELD, asset.symbol());
+    }
+
+    /** An ExecutionReport about an order at the time when this quantity remained. */
+    static Message report(
+        final FixOrder order, final String execId, final char execType, final char status, final long remainingLots) {
+        final Message report = of(MsgType.EXECUTION_REPORT);
+        report.setString(OrderID.FIELD, Long.toString(order.orderId));
+        if (!order.clientOrderId.isEmpty()) {
+            report.setString(ClOrdID.FIELD, order.clientOrderId);
+        }
+        order.references.addTo(report);
+        if (order.quoteId != null) {
+            report.setString(SecondaryClOrdID.FIELD, order.quoteId);
+        }
+        report.setString(ExecID.FIELD, execId);
+        report.setChar(ExecType.FIELD, execType);
+        report.setChar(OrdStatus.FIELD, status);
+        report.setString(Symbol.FIELD, order.instrument.symbol());
+        report.setChar(Side.FIELD, order.fixSide());
+        if (!order.state.isImplied()) {
+            report.setChar(OrdType.FIELD, order.fixType());
+            report.setChar(TimeInForce.FIELD, order.fixTimeInForce());
+        }
+        if (order.state.netLots() != 0) {
+            report.setString(OrderQty.FIELD, order.instrument.quantityText(order.state.netLots()));
+        }
+        if (order.state.priceTicks() != 0) {
+            report.setString(Price.FIELD, order.instrument.priceText(order.state.priceTicks()));
+        }
+        if (order.state.terms().stopPriceTicks() != 0) {
+            report.setString(StopPx.FIELD, order.instrument.priceText(order.state.terms().stopPriceTicks()));
+        }
+        FixLabels.write(order.state.terms().labels(), report);
+        FuturesMessages.writeFlags(order.state.terms().flags(), report);
+        final boolean isEnd = status == OrdStatus.CANCELED || status == OrdStatus.EXPIRED;
+        report.setString(LeavesQty.FIELD, order.instrument.quantityText(isEnd ? 0 : remainingLots));
+        report.setString(CumQty.FIELD, order.instrument.quantityText(order.executedLots(remainingLots)));
+        report.setString(AvgPx.FIELD, order.averagePrice());
+        return report;
+    }
+
+    /** An ExecutionReport with the present state of an order. */
+    static Message status(final FixOrder order, final String execId) {
+        return report(order, execId, ExecType.ORDER_STATUS, order.status(), order.state.remainingLots());
+    }
+
+    /** The reject of a request. */
+    static Message refusal(final Message request, final String execId, final RequestError reason) {
+        final String type = type(request);
+        if (reason == LATE) {
+            return late(request);
+        }
+        if (Queries.TYPES.contains(type)) {
+            return QueryAnswers.refusal(request, reason);
+        }
+        // An ExecutionReport would say that the order was rejected.
+        final boolean mayHaveBeenAccepted = reason == MAYBE_ENTERED || reason.code() == TradingCode.ORDER_ARCHIVED;
+        if (mayHaveBeenAccepted || FuturesMessages.MARGIN_CHANGE_REQUEST.equals(type)) {
+            return refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(), type,
+                request.getOptionalString(ClOrdID.FIELD).orElse(""), reason);
+        }
+        if (request.getGroupCount(NoOrders.FIELD) > 0) {
+            return listReject(request, reason);
+        }
+        final Message answer = switch (type) {
+            case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> cancelReject(request, type, reason);
+            case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancelReject(request, reason);
+            case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL ->
+                quoteAnswer(request, reason.code() == TradingCode.UNKNOWN_ORDER ? QuoteStatus.QUOTE_NOT_FOUND :
+                    QuoteStatus.REJECTED);
+            default -> request.isSetField(ListID.FIELD) ? businessReject(request, reason) : rejected(request, execId, reason);
+        };
+        copy(request, answer, ClOrdID.FIELD);
+        answer.setString(Text.FIELD, text(reason));
+        return References.echo(request, answer);
+    }
+
+    /** The reject of a cancel or replace of an order, in its present state. */
+    static Message refusal(final Message request, final RequestError reason, final FixOrder order) {
+        final Message answer = refusal(request, "", reason);
+        answer.setString(OrderID.FIELD, Long.toString(order.orderId));
+        answer.setChar(OrdStatus.FIELD, order.status());
+        order.references.with(request).addTo(answer);
+        if (order.hasEnded()) {
+            answer.setInt(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
+        }
+        return answer;
+    }
+
+    private static Message late(final Message request) {
+        final Message answer = of(MsgType.REJECT);
+        answer.setString(RefSeqNum.FIELD, request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow());
+        answer.setString(RefMsgType.FIELD, type(request));
+        answer.setInt(RefTagID.FIELD, SendingTime.FIELD);
+        answer.setInt(SessionRejectReason.FIELD, SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM);
+        answer.setString(Text.FIELD, LATE.getMessage());
+        return answer;
+    }
+
+    /**
+     * The reject of a request of an earlier connection, of which only the number and the ClOrdID are known. It has no RefSeqNum
+     * if the client has restarted its sequence numbers since, because that would name another message.
+     */
+    static Message refusal(final long number, final int numbering, final String clientOrderId, final RequestError reason) {
+        final Message answer = refusal(
+            Integer.toString(RequestNumber.msgSeqNum(number)), RequestNumber.msgType(number), clientOrderId, reason);
+        if (RequestNumber.numbering(number) != numbering) {
+            answer.removeField(RefSeqNum.FIELD);
+        }
+        return answer;
+    }
+
+    /** A BusinessMessageReject. {@code clientOrderId} is the id of the request; empty for none. */
+    static Message refusal(final String msgSeqNum, final String type, final String clientOrderId, final RequestError reason) {
+        final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
+        answer.setString(RefSeqNum.FIELD, msgSeqNum);
+        answer.setString(RefMsgType.FIELD, type);
+        if (!clientOrderId.isEmpty()) {
+            answer.setString(BusinessRejectRefID.FIELD, clientOrderId);
+        }
+        answer.setInt(BusinessRejectReason.FIELD, BusinessRejectReason.OTHER);
+        answer.setString(Text.FIELD, text(reason));
+        return answer;
+    }
+
+    /** An OrderMassCancelReport of success. */
+    static Message massCancelled(final Message request, final int count) {
+        final Message answer = of(MsgType.ORDER_MASS_CANCEL_REPORT);
+        copy(request, answer, ClOrdID.FIELD);
+        answer.setString(OrderID.FIELD, NO_ORDER);
+        copy(request, answer, MassCancelRequestType.FIELD);
+        answer.setString(MassCancelResponse.FIELD, request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
+        answer.setInt(TotalAffectedOrders.FIELD, count);
+        return References.echo(request, answer);
+    }
+
+    /** A ListStatus. {@code isAck}: it answers the NewOrderList. */
+    static Message status(final FixList list, final boolean isAck) {
+        final Message answer = listStatus(list.listId(), list.orders().size(),
+            isAck ? ListStatusType.ACK : list.hasEnded() ? ListStatusType.ALL_DONE : ListStatusType.RESPONSE,
+            list.hasEnded() ? ListOrderStatus.ALL_DONE : ListOrderStatus.EXECUTING);
+        for (final FixOrder order : list.orders()) {
+            final Group entry = listEntry(order.clientOrderId.isEmpty() ? NO_ORDER : order.clientOrderId, order.status());
+            entry.setString(CumQty.FIELD, order.instrument.quantityText(order.state.executedLots()));
+            entry.setString(order.hasEnded() ? CxlQty.FIELD : LeavesQty.FIELD,
+                order.instrument.quantityText(order.state.remainingLots()));
+            entry.setString(AvgPx.FIELD, order.averagePrice());
+            answer.addGroup(entry);
+        }
+        return answer;
+    }
+
+    /** A MassQuoteAcknowledgement. */
+    static Message quoteAnswer(final Message request, final int status) {
+        final Message answer = of(MsgType.MASS_QUOTE_ACK);
+        copy(request, answer, QuoteID.FIELD);
+        answer.setInt(QuoteStatus.FIELD, status);
+        return References.echo(request, answer);
+    }
+
+    static Message quotesCancelled(final Message request) {
+        return quoteAnswer(request, RequestFields.cancelsAllQuotes(request) ? CANCELED_ALL : CANCELED_FOR_SYMBOL);
+    }
+
+    /** An ExecutionReport about a rejected side of a quote. {@code quoteId} is null if it is not known. */
+    static Message quoteRejected(
+        final String symbol, final boolean isBuy, final String quoteId, final String execId, final RequestError reason) {
+        final Message order = of(MsgType.NEW_ORDER_SINGLE);
+        order.setString(Symbol.FIELD, symbol);
+        order.setChar(Side.FIELD, isBuy ? Side.BUY : Side.SELL);
+        final Message report = refusal(order, execId, reason);
+        if (quoteId != null) {
+            report.setString(SecondaryClOrdID.FIELD, quoteId);
+        }
+        return report;
+    }
+
+    private static Message listReject(final Message request, final RequestError reason) {
+        final List<Group> orders = request.getGroups(NoOrders.FIELD);
+        final Message answer = listStatus(
+            request.getOptionalString(ListID.FIELD).orElseThrow(), orders.size(), ListStatusType.ACK, ListOrderStatus.REJECT);
+        answer.setString(ListStatusText.FIELD, text(reason));
+        orders.forEach(order ->
+            answer.addGroup(listEntry(order.getOptionalString(ClOrdID.FIELD).orElse(NO_ORDER), OrdStatus.REJECTED)));
+        return answer;
+    }
+
+    private static Message listStatus(final String listId, final int orderCount, final int type, final int status) {
+        final Message answer = of(MsgType.LIST_STATUS);
+        answer.setString(ListID.FIELD, listId);
+        answer.setInt(ListStatusType.FIELD, type);
+        answer.setInt(ListOrderStatus.FIELD, status);
+        answer.setInt(NoRpts.FIELD, 1);
+        answer.setInt(RptSeq.FIELD, 1);
+        answer.setInt(TotNoOrders.FIELD, orderCount);
+        return answer;
+    }
+
+    /** An order of a ListStatus whose quantities are 0. */
+    private static Group listEntry(final String clientOrderId, final char status) {
+        final int[] tags = {ClOrdID.FIELD, CumQty.FIELD, OrdStatus.FIELD, LeavesQty.FIELD, CxlQty.FIELD, AvgPx.FIELD};
+        final Group entry = entry(NoOrders.FIELD, tags);
+        for (final int tag : tags) {
+            entry.setInt(tag, 0);
+        }
+        entry.setString(ClOrdID.FIELD, clientOrderId);
+        entry.setChar(OrdStatus.FIELD, status);
+        return entry;
+    }
+
+    /** The reject of a request that names a list but no orders. A ListStatus must have orders. */
+    private static Message businessReject(final Message request, final RequestError reason) {
+        final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
+        answer.setString(RefMsgType.FIELD, type(request));
+        answer.setString(BusinessRejectRefID.FIELD, request.getOptionalString(ListID.FIELD).orElseThrow());
+        answer.setInt(BusinessRejectReason.FIELD,
+            reason.code() == TradingCode.UNKNOWN_ORDER ? BusinessRejectReason.UNKNOWN_ID : BusinessRejectReason.OTHER);
+        return answer;
+    }
+
+    private static Message rejected(final Message request, final String execId, final RequestError reason) {
+        final Message answer = of(MsgType.EXECUTION_REPORT);
+        final boolean isStatus = MsgType.ORDER_STATUS_REQUEST.equals(type(request));
+        answer.setString(OrderID.FIELD, NO_ORDER);
+        answer.setString(ExecID.FIELD, execId);
+        answer.setChar(ExecType.FIELD, isStatus ? ExecType.ORDER_STATUS : ExecType.REJECTED);
+        answer.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
+        answer.setInt(OrdRejReason.FIELD, reason.code().wireCodes().fixReason().value());
+        copy(request, answer, Symbol.FIELD);
+        copy(request, answer, Side.FIELD);
+        copy(request, answer, OrderQty.FIELD);
+        copy(request, answer, OrdStatusReqID.FIELD);
+        answer.setInt(LeavesQty.FIELD, 0);
+        answer.setInt(CumQty.FIELD, 0);
+        answer.setInt(AvgPx.FIELD, 0);
+        return answer;
+    }
+
+    private static Message cancelReject(final Message request, final String type, final RequestError reason) {
+        final Message answer = of(MsgType.ORDER_CANCEL_REJECT);
+        answer.setString(OrderID.FIELD, request.getOptionalString(OrderID.FIELD).orElse(NO_ORDER));
+        copy(request, answer, OrigClOrdID.FIELD);
+        // FIX prescribes this status for an unknown order.
+        answer.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
+        answer.setChar(CxlRejResponseTo.FIELD, MsgType.ORDER_CANCEL_REQUEST.equals(type)
+            ? CxlRejResponseTo.ORDER_CANCEL_REQUEST : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST);
+        answer.setInt(CxlRejReason.FIELD,
+            reason.code() == TradingCode.UNKNOWN_ORDER ? CxlRejReason.UNKNOWN_ORDER : CxlRejReason.OTHER);
+        return answer;
+    }
+
+    private static Message massCancelReject(final Message request, final RequestError reason) {
+        final Message answer = of(MsgType.ORDER_MASS_CANCEL_REPORT);
+        answer.setString(OrderID.FIELD, NO_ORDER);
+        copy(request, answer, MassCancelRequestType.FIELD);
+        answer.setChar(MassCancelResponse.FIELD, MassCancelResponse.CANCEL_REQUEST_REJECTED_SEE_MASSCANCELREJECTREASON);
+        // The field has a single character in FIX 4.4, so "other" (99) is not possible.
+        answer.setChar(MassCancelRejectReason.FIELD, reason.code() == TradingCode.UNKNOWN_SYMBOL ? '1' : '0');
+        return answer;
+    }
+
+    static void copy(final Message from, final Message to, final int tag) {
+        from.getOptionalString(tag).ifPresent(value -> to.setString(tag, value));
+    }
+
+    static String text(final RequestError reason) {
+        return reason.code() + ": " + reason.getMessage();
+    }
+}

@@ -1,0 +1,530 @@
+package io.bourse.gateway.api.fix;
+
+import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.MarginChange;
+import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.Protections;
+import io.bourse.client.cluster.QuoteRequests;
+import io.bourse.client.cluster.QuoteRequests.Quote;
+import io.bourse.gateway.trading.catalogue.Catalogue;
+import io.bourse.gateway.trading.orders.OrderForm;
+import io.bourse.gateway.trading.orders.QuoteForm;
+import io.bourse.gateway.trading.orders.QuoteForm.RejectedSide;
+import io.bourse.gateway.transport.request.RequestCode;
+import io.bourse.gateway.transport.request.RequestError;
+import io.bourse.gateway.transport.request.RequestErrors;
+import io.bourse.gateway.transport.request.TradingCode;
+import io.bourse.schema.MarginAction;
+import io.bourse.schema.ResultCode;
+import io.bourse.schema.Side;
+import quickfix.FieldMap;
+import quickfix.FieldNotFound;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.ClOrdID;
+import quickfix.field.ListExecInst;
+import quickfix.field.MassCancelRequestType;
+import quickfix.field.MsgType;
+import quickfix.field.NoOrders;
+import quickfix.field.OrdStatusReqID;
+import quickfix.field.OrderID;
+import quickfix.field.OrderQty;
+import quickfix.field.OrigClOrdID;
+import quickfix.field.PossResend;
+import quickfix.field.Price;
+import quickfix.field.QuoteID;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * Sends the requests of a connection to the cluster, in order, and keeps them until they are answered. A request that is
+ * refused here consumes its number, too, so that it is answered in order and not executed later.
+ */
+final class Requests {
+    /** In place of a refusal: the request is answered with the status of the order that it has entered before. */
+    static final RequestError REPEATED = TradingCode.DUPLICATE_CLIENT_ORDER_ID.error("The order was entered before.");
+
+    /** Maximum number of unanswered requests; at the limit no more are read. */
+    private static final int UNANSWERED_MAX = 1_000;
+    /** The same while a withdrawal waits. During a recovery, no request is answered before the missed reports are sent. */
+    private static final int UNANSWERED_MAX_FOR_WITHDRAWAL = 20_000;
+
+    /**
+     * An unanswered request.
+     *
+     * @param number     see {@link RequestNumber}
+     * @param orderId    order that it concerns; 0 for none
+     * @param refusal    error that was found here; null if the engine decides
+     * @param deadlineNs see {@link Deadlines#of}
+     * @param badSides   of a MassQuote, which were rejected here and are withdrawn
+     */
+    record Request(
+        long number, Message message, long orderId, RequestError refusal, long deadlineNs, List<RejectedSide> badSides) {
+    }
+
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    private final Deque<Request> unanswered = new ArrayDeque<>();
+    private final FixSession session;
+    private final OrderPublisher publisher;
+    private final Orders orders;
+    private final Queries queries;
+    private final SlowAnswers slowAnswers;
+    private final RequestFields fields;
+    private boolean isSearching;
+    private long answeredNumber;
+    private long markedNumber;
+    private int lastMsgSeqNum;
+    /** Parts of the current message after the one that is being sent. */
+    private int laterPartCount;
+    /** Of the current message. */
+    private long deadlineNs;
+
+    /**
+     * Creates the queue of a connection.
+     *
+     * @param answeredNumber last number that the exchange has executed
+     * @param lastMsgSeqNum  of the client, before any request
+     */
+    Requests(
+        final FixSession session, final OrderPublisher publisher, final Orders orders, final Queries queries,
+        final SlowAnswers slowAnswers, final Catalogue catalogue, final long answeredNumber, final int lastMsgSeqNum) {
+        this.answeredNumber = answeredNumber;
+        this.lastMsgSeqNum = lastMsgSeqNum;
+        this.session = session;
+        this.publisher = publisher;
+        this.orders = orders;
+        this.queries = queries;
+        this.slowAnswers = slowAnswers;
+        fields = new RequestFields(catalogue);
+    }
+
+    /** Whether another message may be read. */
+    boolean hasRoom() {
+        return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX && slowAnswers.hasRoom();
+    }
+
+    /** The same for a withdrawal, and for the messages that it waits behind. */
+    boolean hasRoomForWithdrawal() {
+        return waiting.isEmpty() && !isSearching && unanswered.size() + slowAnswers.count() < UNANSWERED_MAX_FOR_WITHDRAWAL;
+    }
+
+    /** Whether every message that was added has its response. */
+    boolean isAllAnswered() {
+        return waiting.isEmpty() && !isSearching && unanswered.isEmpty() && slowAnswers.isEmpty() && !queries.isAnswering();
+    }
+
+    /**
+     * Adds a message. While an order is being looked up, later messages wait.
+     *
+     * @param refusal what the session has found wrong with it; null for nothing
+     */
+    void onMessage(final Message message, final RequestError refusal) {
+        waiting.add(() -> attempt(message, () -> send(message, refusal)));
+        sendWaiting();
+    }
+
+    /** The client has begun with MsgSeqNum 1 again. Requests that were sent before keep their numbers and are answered. */
+    void onNumbersRestarted() {
+        lastMsgSeqNum = 1;
+    }
+
+    /**
+     * Consumes a number above those of all requests so far. A restart of the numbers waits for the earlier requests, which keep
+     * their old numbers.
+     */
+    boolean mark() {
+        if (awaitsRestart() && !unanswered.isEmpty()) {
+            return false;
+        }
+        return session.consume(RequestNumber.of(session.numbering(), lastMsgSeqNum, RequestNumber.MARK));
+    }
+
+    /** Whether the exchange counts the restarts of the sequence numbers differently from this connection. */
+    boolean awaitsRestart() {
+        return RequestNumber.numbering(Math.max(answeredNumber, markedNumber)) != session.numbering();
+    }
+
+    /** The exchange has consumed a {@link #mark}. Its report may wait behind many missed ones, and requests must not. */
+    void onMarked(final long number) {
+        markedNumber = Math.max(markedNumber, number);
+        sendWaiting();
+    }
+
+    /** The same up to the MsgSeqNum of another message, unless a request still has to be sent. */
+    void markThrough(final int msgSeqNum) {
+        if (waiting.isEmpty() && !isSearching) {
+            lastMsgSeqNum = Math.max(lastMsgSeqNum, msgSeqNum);
+            mark();
+        }
+    }
+
+    /** Notes why a request will be refused. */
+    void onNotSent(final long number) {
+        for (int left = unanswered.size(); left > 0; left--) {
+            final Request each = unanswered.remove();
+            unanswered.add(each.number != number || each.refusal != null ? each
+                : new Request(number, each.message, 0, Reports.NOT_SENT, each.deadlineNs, List.of()));
+        }
+    }
+
+    /** Removes and returns the oldest unanswered request up to this number; null if there is none. */
+    Request answered(final long number) {
+        answeredNumber = Math.max(answeredNumber, number);
+        return !unanswered.isEmpty() && unanswered.peek().number <= number ? unanswered.remove() : null;
+    }
+
+    /** The oldest unanswered request of a type for an order; null if there is none. */
+    Request about(final FixOrder order, final char type) {
+        for (final Request request : unanswered) {
+            if (RequestNumber.type(request.number) == type && request.orderId == order.orderId) {
+                return request;
+            }
+        }
+        return null;
+    }
+
+    /** The QuoteID of the request that is being answered, if that is a MassQuote for this quote set; else null. */
+    String quoteId(final int quoteSetId) {
+        final Request oldest = unanswered.peek();
+        return quoteSetId == 0 || oldest == null || oldest.refusal != null ||
+            !MsgType.MASS_QUOTE.equals(Answers.type(oldest.message)) || RequestFields.quoteSetId(oldest.message) != quoteSetId
+            ? null : oldest.message.getOptionalString(QuoteID.FIELD).orElse(null);
+    }
+
+    /** The fields with which the request that is being answered enters or quotes an order; null if it does neither. */
+    FieldMap entryOf(final FixOrder order) {
+        final Request oldest = unanswered.peek();
+        if (quoteId(order.quoteSetId()) != null) {
+            return oldest.message;
+        }
+        if (oldest == null || oldest.refusal != null || "DE".indexOf(RequestNumber.type(oldest.number)) < 0) {
+            return null;
+        }
+        return Stream.<FieldMap>concat(Stream.of(oldest.message), oldest.message.getGroups(NoOrders.FIELD).stream())
+            .filter(entry -> entry.getOptionalString(ClOrdID.FIELD).equals(Optional.of(order.clientOrderId)))
+            .findFirst().orElse(null);
+    }
+
+    /**
+     * Sends the messages that may be sent. After a restart of the sequence numbers they wait until the exchange knows of it:
+     * otherwise another gateway could take them for older requests and have them executed twice.
+     */
+    void sendWaiting() {
+        while (!isSearching && !waiting.isEmpty() && !session.isEnding() && !awaitsRestart()) {
+            waiting.remove().run();
+        }
+    }
+
+    /** A step that may find something wrong with its message. */
+    @FunctionalInterface
+    private interface Step {
+        void run() throws FieldNotFound;
+    }
+
+    private void attempt(final Message message, final Step step) {
+        try {
+            step.run();
+        } catch (final RequestError refusal) {
+            refuse(message, refusal);
+        } catch (final FieldNotFound missing) {
+            refuse(message, RequestCode.MISSING_FIELD.error("The field " + missing.field + " is missing."));
+        } catch (final NumberFormatException wrong) {
+            refuse(message, RequestCode.BAD_NUMBER.error(wrong.getMessage() + "."));
+        }
+    }
+
+    private void refuse(final Message message, final RequestError refusal) {
+        if (Queries.isQuery(message)) {
+            session.refuse(message, FixSession.NO_REPORT, refusal, 0);
+        } else {
+            onSent(publisher.skip(remember(message, 0, refusal).number));
+        }
+    }
+
+    private Request remember(final Message message, final long orderId, final RequestError refusal) {
+        return remember(message, orderId, refusal, List.of());
+    }
+
+    private Request remember(
+        final Message message, final long orderId, final RequestError refusal, final List<RejectedSide> badSides) {
+        final long number = RequestNumber.part(session.number(message), laterPartCount);
+        unanswered.add(new Request(number, message, orderId, refusal, deadlineNs, badSides));
+        lastMsgSeqNum = RequestNumber.msgSeqNum(number);
+        return unanswered.getLast();
+    }
+
+    /** Ends the session if a request could not be sent. The client sends it again after its next logon. */
+    private void onSent(final boolean isSent) {
+        if (!isSent) {
+            session.end("The gateway is busy: log on again");
+        }
+    }
+
+    /** Whether it has been executed through another gateway. That can also happen while its order is looked up. */
+    private boolean isAnswered(final Message message) {
+        return !Queries.isQuery(message) && session.number(message) <= answeredNumber;
+    }
+
+    private void send(final Message message, final RequestError refusal) throws FieldNotFound {
+        if (isAnswered(message)) {
+            return;
+        }
+        final boolean mayRepeat = "Y".equals(message.getHeader().getOptionalString(PossResend.FIELD).orElse(""));
+        if (refusal != null) {
+            throw refusal;
+        }
+        StandardFields.check(message);
+        deadlineNs = Deadlines.of(message, session.requestTimeoutMs());
+        if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
+            show(message);
+        } else if (Queries.TYPES.contains(Answers.type(message))) {
+            queries.answer(message);
+        } else if (MsgType.LIST_STATUS_REQUEST.equals(Answers.type(message))) {
+            final String listId = RequestFields.listId(message);
+            answerSlowly(message, () -> orders.findList(listId), list -> Answers.status(list, false));
+        } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(Answers.type(message))) {
+            enterOnce(message);
+        } else if (mayRepeat && Set.of(MsgType.NEW_ORDER_LIST, FuturesMessages.MARGIN_CHANGE_REQUEST)
+            .contains(Answers.type(message))) {
+            throw Answers.MAYBE_ENTERED;
+        } else {
+            switch (Answers.type(message)) {
+                case MsgType.NEW_ORDER_SINGLE -> enter(message);
+                case MsgType.ORDER_CANCEL_REQUEST -> cancel(message);
+                case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(message);
+                case MsgType.NEW_ORDER_LIST -> enterList(message);
+                case MsgType.LIST_CANCEL_REQUEST -> cancelList(message);
+                case MsgType.MASS_QUOTE -> quote(message);
+                case MsgType.QUOTE_CANCEL -> cancelQuotes(message);
+                case FuturesMessages.MARGIN_CHANGE_REQUEST -> changeMargin(message);
+                default -> cancelAll(message);
+            }
+        }
+    }
+
+    private void enter(final Message message) throws FieldNotFound {
+        final OrderForm form = fields.order(message);
+        orders.onEnter(form.order().clientOrderId());
+        onSent(publisher.newOrder(remember(message, 0, null), form.instrument().instrumentId(), form.side(), form.order()));
+    }
+
+    /** Enters an order with PossResend, unless an order with its ClOrdID exists or has existed. */
+    private void enterOnce(final Message message) throws FieldNotFound {
+        final String clientOrderId = fields.order(message).order().clientOrderId();
+        final FixOrder reported = orders.reported(0, clientOrderId);
+        final CompletableFuture<FixOrder> lookup =
+            reported == null ? orders.find(0, clientOrderId) : CompletableFuture.completedFuture(reported);
+        search(message, lookup.handle((order, failure) -> (Step) () -> {
+            if (failure != null) {
+                throw Answers.MAYBE_ENTERED;
+            } else if (order == null) {
+                enter(message);
+            } else {
+                onSent(publisher.skip(remember(message, order.orderId, REPEATED).number));
+            }
+        }), Step::run);
+    }
+
+    private void enterList(final Message message) throws FieldNotFound {
+        if (message.isSetField(ListExecInst.FIELD)) {
+            final NewOrderList list = fields.list(message);
+            list.orders().forEach(listed -> orders.onEnter(listed.order().clientOrderId()));
+            onSent(publisher.newOrderList(remember(message, 0, null), list));
+        } else {
+            enterEach(message, RequestFields.orders(message));
+        }
+    }
+
+    private void cancelList(final Message message) throws FieldNotFound {
+        final String listId = RequestFields.listId(message);
+        final FixList entered = orders.enteredList(listId);
+        final boolean isOpen = entered != null && !entered.hasEnded();
+        search(message, isOpen ? CompletableFuture.completedFuture(entered) : orders.findList(listId),
+            list -> onSent(publisher.cancelOrderList(remember(message, 0, null), list.orderListId())));
+    }
+
+    /** Sends independent orders as one request each. Those that were executed through another connection are left out. */
+    private void enterEach(final Message message, final List<Group> entries) {
+        laterPartCount = entries.size();
+        for (final Group entry : entries) {
+            laterPartCount--;
+            if (!session.isEnding() && RequestNumber.part(session.number(message), laterPartCount) > answeredNumber) {
+                final Message order = new Message();
+                order.getHeader().setFields(message.getHeader());
+                order.setFields(entry);
+                attempt(order, () -> enter(order));
+            }
+        }
+    }
+
+    private void quote(final Message message) throws FieldNotFound {
+        References.check(message);
+        final int quoteSetId = RequestFields.quoteSetId(message);
+        final Protections.Limits protection = RequestFields.protection(message);
+        if (protection != null) {
+            publisher.requireSupported(protection);
+            onSent(publisher.resetProtection(remember(message, 0, null), quoteSetId, protection));
+        } else {
+            final QuoteForm form = fields.quotes(message);
+            onSent(publisher.massQuote(remember(message, 0, null, form.rejectedSides()), quoteSetId, form.quotes()));
+        }
+    }
+
+    /** Withdraws the quotes of this session, with as few requests as can hold them. */
+    private void cancelQuotes(final Message message) throws FieldNotFound {
+        final Set<Integer> wanted = fields.quotedInstruments(message);
+        search(message, orders.findQuotes(session.sessionId(), wanted.size() == 1 ? wanted.iterator().next() : 0), open -> {
+            final List<List<OpenOrder>> parts = open.stream()
+                .filter(side -> wanted.isEmpty() || wanted.contains(side.instrumentId()))
+                .collect(Collectors.groupingBy(OpenOrder::quoteSetId)).values().stream()
+                .flatMap(set -> set.stream().gather(Gatherers.windowFixed(QuoteRequests.QUOTES_MAX))).toList();
+            if (parts.isEmpty() || parts.size() > RequestNumber.PARTS_MAX) {
+                throw parts.isEmpty() ? TradingCode.UNKNOWN_ORDER.error("This session has no such quote.")
+                    : RequestCode.OUT_OF_RANGE.error("There are too many quotes: send an OrderMassCancelRequest.");
+            }
+            laterPartCount = parts.size();
+            for (final List<OpenOrder> part : parts) {
+                laterPartCount--;
+                if (!session.isEnding()) {
+                    onSent(publisher.massQuote(remember(message, 0, null), part.getFirst().quoteSetId(),
+                        part.stream().map(side -> new Quote(side.instrumentId(), 0, 0, 0, 0)).distinct().toList()));
+                }
+            }
+        });
+    }
+
+    private void cancel(final Message message) throws FieldNotFound {
+        final String clientOrderId = message.getString(OrigClOrdID.FIELD);
+        final long orderId = orderId(message, clientOrderId);
+        final FixOrder reported = orders.reported(orderId, clientOrderId);
+        final Search<FixOrder> cancel = order -> {
+            OrderTerms.checkCancel(message, fields.instrument(message), order);
+            onSent(publisher.cancelOrder(remember(message, order.orderId, null), order.orderId));
+        };
+        if (reported != null && !reported.hasEnded() && (orderId != 0 || isUnambiguous(clientOrderId))) {
+            cancel.onFound(reported);
+        } else {
+            search(message, findOpen(orderId, clientOrderId), cancel);
+        }
+    }
+
+    /** Whether no newer order can have this ClOrdID than the one that was last reported with it. */
+    private boolean isUnambiguous(final String clientOrderId) {
+        return session.hasReportedUpToLogon() && unanswered.stream().noneMatch(each -> each.message.isSetField(ListExecInst.FIELD)
+            || clientOrderId.equals(each.message.getOptionalString(ClOrdID.FIELD).orElse(null)));
+    }
+
+    /** Replaces an order, which keeps its id. It also keeps its place in the queue if only its quantity is reduced. */
+    private void replace(final Message message) throws FieldNotFound {
+        final String clientOrderId = message.getString(OrigClOrdID.FIELD);
+        final long orderId = orderId(message, clientOrderId);
+        OrderForm.checkClientOrderId(message.getString(ClOrdID.FIELD));
+        search(message, findOpen(orderId, clientOrderId), order -> {
+            OrderTerms.checkReplace(message, fields.instrument(message), order);
+            final long priceTicks = order.instrument.parsePrice(RequestFields.decimal(message, Price.FIELD));
+            final long orderLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
+            // An OrderQty of 0 stays invalid.
+            final long quantityLots = orderLots == 0 ? 0 : orderLots + order.state.preventedLots();
+            final Request request = remember(message, order.orderId, null);
+            orders.onReplace(clientOrderId, order.orderId);
+            orders.onReplace(message.getString(ClOrdID.FIELD), order.orderId);
+            onSent(publisher.amendOrder(request, order.orderId, priceTicks, quantityLots, message.getString(ClOrdID.FIELD)));
+        });
+    }
+
+    private void cancelAll(final Message message) throws FieldNotFound {
+        final char type = message.getChar(MassCancelRequestType.FIELD);
+        if (type != MassCancelRequestType.CANCEL_ALL_ORDERS && type != MassCancelRequestType.CANCEL_ORDERS_FOR_A_SECURITY) {
+            throw TradingCode.INVALID_SETTING.error("MassCancelRequestType (530) must be 1 or 7.");
+        }
+        final int instrumentId =
+            type == MassCancelRequestType.CANCEL_ALL_ORDERS ? 0 : fields.instrument(message).instrumentId();
+        final Side side = message.isSetField(quickfix.field.Side.FIELD) ? RequestFields.side(message) : null;
+        onSent(publisher.massCancel(remember(message, 0, null), instrumentId, side));
+    }
+
+    private void show(final Message message) throws FieldNotFound {
+        final String clientOrderId = message.getString(ClOrdID.FIELD);
+        final long orderId = orderId(message, clientOrderId);
+        search(message, findOpen(orderId, clientOrderId).thenApply(Optional::ofNullable), open -> {
+            final FixOrder order = open.orElse(orders.reported(orderId, clientOrderId));
+            if (open.isPresent() || order != null && order.hasEnded()) {
+                session.send(status(message, order));
+            } else {
+                answerSlowly(message, () -> orders.find(orderId, clientOrderId), past -> status(message, past));
+            }
+        });
+    }
+
+    private static Message status(final Message request, final FixOrder order) {
+        final Message status = Answers.status(order, FixSession.NO_REPORT);
+        Answers.copy(request, status, OrdStatusReqID.FIELD);
+        return order.references == References.NONE ? References.echo(request, status) : status;
+    }
+
+    /** Answers a query that needs PostgreSQL, without holding up later messages. */
+    private <T> void answerSlowly(
+        final Message query, final Supplier<CompletableFuture<T>> lookup, final Function<T, Message> answer) {
+        slowAnswers.add(() -> lookup.get().handle((found, failure) -> found != null ? answer.apply(found)
+            : Answers.refusal(query, FixSession.NO_REPORT, notFound(failure))), session::send, 0);
+    }
+
+    private static RequestError notFound(final Throwable failure) {
+        return failure != null ? RequestErrors.of(failure) : RequestErrors.of(ResultCode.UNKNOWN_ORDER);
+    }
+
+    /** An action for an order or a list that was found. */
+    @FunctionalInterface
+    private interface Search<T> {
+        void onFound(T found) throws FieldNotFound;
+    }
+
+    private CompletableFuture<FixOrder> findOpen(final long orderId, final String clientOrderId) {
+        if (orderId == 0) {
+            OrderForm.checkClientOrderId(clientOrderId);
+        }
+        return orders.findOpen(orderId, clientOrderId);
+    }
+
+    private <T> void search(final Message message, final CompletableFuture<T> lookup, final Search<T> search) {
+        isSearching = true;
+        session.whenComplete(lookup, (found, failure) -> {
+            isSearching = false;
+            attempt(message, () -> {
+                if (isAnswered(message)) {
+                    return;
+                }
+                if (failure != null || found == null) {
+                    throw notFound(failure);
+                }
+                search.onFound(found);
+            });
+            sendWaiting();
+            session.readOn();
+        });
+    }
+
+    /** Order id by OrderID, or by the ClOrdID of a replacement; 0 if only the engine can find the order. */
+    long orderId(final Message message, final String clientOrderId) {
+        final String orderId = message.getOptionalString(OrderID.FIELD).orElse("");
+        return orderId.matches("[1-9][0-9]{0,17}") ? Long.parseLong(orderId) : orders.replaced(clientOrderId);
+    }
+
+    private void changeMargin(final Message message) throws FieldNotFound {
+        final MarginChange change = FuturesMessages.change(message, fields.instrument(message));
+        if (change.action() == MarginAction.TRANSFER) {
+            publisher.countTransfer(change.value());
+        }
+        onSent(publisher.changeMargin(remember(message, 0, null), change));
+    }
+}

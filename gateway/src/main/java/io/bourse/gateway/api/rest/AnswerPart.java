@@ -1,0 +1,57 @@
+package io.bourse.gateway.api.rest;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.bourse.gateway.transport.request.Json;
+import io.bourse.gateway.transport.request.OrMissing;
+import io.bourse.gateway.transport.request.OrNull;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A field of an answer, as {@link Json} writes it from a record.
+ *
+ * @param isOptional whether it may be missing or null
+ * @param isList     whether it has a list of values
+ * @param parts      the fields of its value if that is a record; else empty
+ */
+record AnswerPart(String name, boolean isOptional, boolean isList, List<AnswerPart> parts) {
+    /** The fields of a record. Those of a sealed interface are optional unless all of its records have them. */
+    static List<AnswerPart> of(final Class<?> type) {
+        if (type == DeclaredTerms.class) {
+            return DeclaredTerms.parts();
+        }
+        if (type.isSealed()) {
+            return anyOf(Stream.of(type.getPermittedSubclasses()).map(AnswerPart::of).toList());
+        }
+        final List<AnswerPart> parts = new ArrayList<>();
+        for (final BeanPropertyDefinition property : Json.properties(type)) {
+            final AnnotatedMember member = property.getAccessor();
+            final boolean isList = member.getType().isCollectionLikeType();
+            final JavaType value = isList ? member.getType().getContentType() : member.getType();
+            final List<AnswerPart> inner =
+                value.isRecordType() || value.isInterface() && value.getRawClass().isSealed() ? of(value.getRawClass())
+                    : List.of();
+            if (member.hasAnnotation(JsonUnwrapped.class)) {
+                parts.addAll(inner);
+            } else {
+                parts.add(new AnswerPart(property.getName(),
+                    member.hasAnnotation(OrNull.class) || member.hasAnnotation(OrMissing.class), isList, inner));
+            }
+        }
+        return parts;
+    }
+
+    private static List<AnswerPart> anyOf(final List<List<AnswerPart>> forms) {
+        final Map<String, AnswerPart> byName = new LinkedHashMap<>();
+        forms.forEach(form -> form.forEach(part -> byName.putIfAbsent(part.name, new AnswerPart(part.name,
+            part.isOptional || !forms.stream().allMatch(other -> other.contains(part)), part.isList, part.parts))));
+        return List.copyOf(byName.values());
+    }
+}

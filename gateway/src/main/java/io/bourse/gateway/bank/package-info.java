@@ -1,5 +1,0 @@
-/**
- * Reads the statements of a bank, recognises their bookings, and compares the account with the ledger.
- * Begin with {@link io.bourse.gateway.bank.StatementImport}.
- */
-package io.bourse.gateway.bank;

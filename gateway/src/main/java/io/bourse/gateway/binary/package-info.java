@@ -1,6 +1,0 @@
-/**
- * The binary protocol of market makers, docs/clients/binary-protocol.md. {@code BinaryServer} listens, {@code BinarySession} is
- * one connection. Requests go through {@code FrameDecoder} and {@code RequestAdapter} into the cluster. Reports and market data
- * come from the package {@code session}.
- */
-package io.bourse.gateway.binary;

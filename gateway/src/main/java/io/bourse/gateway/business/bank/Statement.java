@@ -1,0 +1,192 @@
+package io.bourse.gateway.business.bank;
+
+import io.bourse.accounts.data.BankRows.BankDay;
+import io.bourse.client.Asset;
+import io.bourse.gateway.business.sheets.Source;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** What a bank's file says, in any format. A fault is an {@link IllegalArgumentException} whose message names the cause. */
+public final class Statement {
+    /** The maximum number of entries in a file. */
+    public static final int ENTRIES_MAX = 200_000;
+    /** The kind of date that the standard formats have. */
+    static final String BOOKING_DAY = "booking";
+    static final String VALUE_DAY = "value";
+    /** What they have in place of an id. */
+    static final List<String> NO_IDS = List.of("", "NONREF", "NOTPROVIDED");
+    private static final int AMOUNT_DIGITS_MAX = 18;
+    private static final int FIRST_YEAR = 2000;
+    private static final int LAST_YEAR = 2099;
+
+    private final List<Entry> entries = new ArrayList<>();
+    private final Map<Entry, Long> balances = new IdentityHashMap<>();
+    private final Set<Entry> valueDated = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Entry> collective = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<String> skippedCurrencies = new TreeSet<>();
+    private final NavigableMap<LocalDate, BankDay> days = new TreeMap<>();
+    private final Asset asset;
+    private final String layout;
+    private final String dateKind;
+
+    /**
+     * @param layout   the same for all files whose ids and balances can be compared
+     * @param dateKind the same for all files that mean the same by the day of an entry
+     */
+    Statement(final Asset asset, final String layout, final String dateKind) {
+        this.asset = asset;
+        this.layout = layout;
+        this.dateKind = dateKind;
+    }
+
+    /** The entries in the order of the file. */
+    public List<Entry> entries() {
+        return entries;
+    }
+
+    /** The days whose balances it shows, oldest first. */
+    List<BankDay> days() {
+        return List.copyOf(days.values());
+    }
+
+    /** The balance of the account after an entry, or null. */
+    Long balanceAfter(final Entry entry) {
+        return balances.get(entry);
+    }
+
+    String layout() {
+        return layout;
+    }
+
+    String dateKind(final Entry entry) {
+        return valueDated.contains(entry) ? VALUE_DAY : dateKind;
+    }
+
+    /** Notes that the day of an entry is not that of its booking. */
+    void markValueDated(final Entry entry) {
+        valueDated.add(entry);
+    }
+
+    /** Notes that an entry is the sum of several payments, so it belongs to no one whom it names. */
+    void markCollective(final Entry entry) {
+        collective.add(entry);
+    }
+
+    boolean isCollective(final Entry entry) {
+        return collective.contains(entry);
+    }
+
+    /** Returns whether a part of the file is in another currency, and notes that. */
+    boolean skips(final String currency) {
+        final boolean isOther = currency != null && !currency.isEmpty() && !asset.symbol().equals(currency);
+        if (isOther) {
+            skippedCurrencies.add(currency.replaceAll("\\p{C}", " "));
+        }
+        return isOther;
+    }
+
+    /** Tells which currencies were left out, and refuses a file that has only those. */
+    void reportSkipped(final Source source) {
+        final String currencies = String.join(", ", skippedCurrencies);
+        if (!currencies.isEmpty() && entries.isEmpty() && days.isEmpty()) {
+            throw new IllegalArgumentException("the amount is in " + currencies + ", not in " + asset.symbol());
+        }
+        if (!currencies.isEmpty()) {
+            source.print("The statements in " + currencies + " were skipped. Read the file again for that asset.");
+        }
+    }
+
+    static IllegalArgumentException fault(final long line, final String cause) {
+        return new IllegalArgumentException("line " + line + ": " + cause.replaceAll("\\p{C}", " "));
+    }
+
+    static void requireCount(final long count) {
+        if (count > ENTRIES_MAX) {
+            throw new IllegalArgumentException("it has more than " + ENTRIES_MAX + " bookings: export fewer days");
+        }
+    }
+
+    /** Converts an amount to minor units. */
+    long units(final long line, final BigDecimal amount, final String currency) {
+        if (!asset.symbol().equals(currency)) {
+            throw fault(line, "the amount is in " + currency + ", not in " + asset.symbol());
+        }
+        final BigDecimal units = amount.scaleByPowerOfTen(asset.decimals()).stripTrailingZeros();
+        if (units.scale() > 0 || units.precision() - units.scale() > AMOUNT_DIGITS_MAX) {
+            throw fault(line, amount + " is too large or too fine for " + asset.symbol());
+        }
+        return units.longValueExact();
+    }
+
+    void add(final Entry entry) {
+        if (entry.day() != null) {
+            requireYear(entry.line(), entry.day());
+        }
+        entries.add(entry);
+        requireCount(entries.size());
+    }
+
+    /**
+     * Checks that entries lead from one balance to another, and notes the balances of their days.
+     *
+     * @param line    of the balances
+     * @param between the entries, in the order of their booking within each day
+     * @param opening null if only the closing balance is known
+     * @param lastDay the day of the closing balance, or null
+     */
+    void addBalances(
+        final long line, final List<Entry> between, final Long opening, final long closing, final LocalDate lastDay) {
+        addBalances(line, between, opening, closing, null, lastDay);
+    }
+
+    /** The same with the day of the opening balance. A value date outside the two days counts for the balance of the last. */
+    void addBalances(
+        final long line, final List<Entry> between, final Long opening, final long closing, final LocalDate firstDay,
+        final LocalDate lastDay) {
+        final Function<Entry, LocalDate> dayOf = it ->
+            valueDated.contains(it) && (it.day().isBefore(firstDay) || it.day().isAfter(lastDay)) ? lastDay : it.day();
+        final List<Entry> booked = between.stream().filter(Entry::isBooked).sorted(Comparator.comparing(dayOf)).toList();
+        final long sum = booked.stream().mapToLong(Entry::amount).sum();
+        if (opening != null && opening + sum != closing) {
+            throw fault(line, "the opening balance of " + asset.amountText(opening) + " and the bookings add up to " +
+                asset.amountText(opening + sum) + ", but the closing balance is " + asset.amountText(closing) +
+                ": export the statement again without a filter");
+        }
+        long balance = closing - sum;
+        for (final Entry entry : booked) {
+            extend(entry.line(), dayOf.apply(entry), balance, entry.amount());
+            balance += entry.amount();
+            balances.put(entry, balance);
+        }
+        if (booked.isEmpty() && lastDay != null) {
+            requireYear(line, lastDay);
+            days.putIfAbsent(lastDay, new BankDay(asset.symbol(), lastDay.toEpochDay(), 0, closing, closing, 0));
+        }
+    }
+
+    private void extend(final long line, final LocalDate day, final long before, final long amount) {
+        final BankDay known = days.getOrDefault(day, new BankDay(asset.symbol(), day.toEpochDay(), 0, before, before, 0));
+        if (known.closing() != before) {
+            throw fault(line, "two statements in this file show " + day + " and do not follow each other: read each by itself");
+        }
+        days.put(day, new BankDay(known.asset(), known.day(), 0, known.opening(), before + amount, known.lineCount() + 1));
+    }
+
+    private static void requireYear(final long line, final LocalDate day) {
+        if (day.getYear() != Math.clamp(day.getYear(), FIRST_YEAR, LAST_YEAR)) {
+            throw fault(line, "the date " + day + " cannot be right");
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** What a sensitive request needs: a second operator (see {@code Consents}), a login, or the user's present credentials. */
+package io.bourse.gateway.business.consent;

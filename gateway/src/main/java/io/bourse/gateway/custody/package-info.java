@@ -1,2 +1,0 @@
-/** The rules for deposits, withdrawals, transfers and their addresses, and the webhook of a custodian. */
-package io.bourse.gateway.custody;

@@ -1,2 +1,0 @@
-/** Authentication and permissions. Begin with {@link io.bourse.gateway.identity.Authenticator}. */
-package io.bourse.gateway.identity;

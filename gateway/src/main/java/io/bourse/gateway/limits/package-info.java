@@ -1,2 +1,0 @@
-/** Rate limits and budgets of clients, for all protocols. Begin with {@link io.bourse.gateway.limits.Workers}. */
-package io.bourse.gateway.limits;

@@ -1,2 +1,0 @@
-/** The fields of a request, and the error that rejects it. Begin with {@link io.bourse.gateway.request.RequestError}. */
-package io.bourse.gateway.request;

@@ -1,2 +1,0 @@
-/** Reads CSV files as people save them, for bank statements and imports. Begin with {@link io.bourse.gateway.sheets.Sheet}. */
-package io.bourse.gateway.sheets;

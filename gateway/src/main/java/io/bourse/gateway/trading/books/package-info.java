@@ -1,0 +1,2 @@
+/** Order books and candles for subscribers. Begin with {@code MarketFeed}. */
+package io.bourse.gateway.trading.books;

@@ -1,0 +1,2 @@
+/** The assets and markets, and how far the stores lag behind the cluster. */
+package io.bourse.gateway.trading.catalogue;

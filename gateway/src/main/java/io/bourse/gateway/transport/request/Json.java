@@ -1,0 +1,80 @@
+package io.bourse.gateway.transport.request;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.util.RawValue;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Writes JSON; {@link StrictJson} reads it. The component {@code userId} of a record is the field {@code user_id}. */
+public final class Json {
+    private static final ObjectMapper MAPPER =
+        new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+
+    private Json() {
+    }
+
+    /** An object of alternating names and values, in this order. */
+    public static Map<String, Object> object(final Object... namesAndValues) {
+        final Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            object.put((String) namesAndValues[i], namesAndValues[i + 1]);
+        }
+        return object;
+    }
+
+    /** The fields that are written for a record. */
+    public static List<BeanPropertyDefinition> properties(final Class<?> type) {
+        return MAPPER.getSerializationConfig().introspect(MAPPER.constructType(type)).findProperties();
+    }
+
+    /** The fields of a map, a record or a tree as another type; fails for a field that the type lacks. */
+    public static <T> T convert(final Object value, final Class<T> type) {
+        return MAPPER.convertValue(value, type);
+    }
+
+    /** A JSON text to be inserted unchanged. */
+    public static Object raw(final String json) {
+        return new RawValue(json);
+    }
+
+    /** Parses JSON that Bourse has written; {@link StrictJson} is for requests. */
+    public static JsonNode tree(final String json) {
+        try {
+            return MAPPER.readTree(json);
+        } catch (final JsonProcessingException ex) {
+            throw new IllegalStateException("not JSON: " + json, ex);
+        }
+    }
+
+    /** Writes records, maps, lists, texts, numbers and flags as JSON. */
+    public static byte[] bytes(final Object value) {
+        try {
+            return MAPPER.writeValueAsBytes(value);
+        } catch (final JsonProcessingException ex) {
+            throw new IllegalStateException("cannot write as JSON: " + value.getClass(), ex);
+        }
+    }
+
+    /** Writes records, maps, lists, texts, numbers and flags as JSON. */
+    public static String text(final Object value) {
+        try {
+            return MAPPER.writeValueAsString(value);
+        } catch (final JsonProcessingException ex) {
+            throw new IllegalStateException("cannot write as JSON: " + value.getClass(), ex);
+        }
+    }
+
+    /** The fields of a record, with the names that they have in JSON. */
+    public static Map<String, Object> fields(final Record value) {
+        final Map<String, Object> fields = object();
+        final Map<?, ?> named = convert(value, Map.class);
+        named.forEach((name, each) -> fields.put(name.toString(), each));
+        return fields;
+    }
+}

@@ -1,5 +1,0 @@
-/**
- * Users and custody as a gateway and an operator's tool see them: these classes hash, encrypt and check secrets, and the cluster
- * holds the facts. Begin with {@link io.bourse.gateway.users.Users}.
- */
-package io.bourse.gateway.users;

@@ -1,5 +1,0 @@
-/**
- * The routes of {@code /api/v3} and its streams, which published client libraries speak. Begin with
- * {@link io.bourse.gateway.v3.CompatibleApi}.
- */
-package io.bourse.gateway.v3;

@@ -1,0 +1,27 @@
+package io.bourse.gateway.api.binance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.request.Json;
+import io.bourse.gateway.transport.request.RequestErrors;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+final class ErrorCodesTest {
+    @Test
+    void shouldReportAnUnknownOutcomeInTheWordsThatHummingbotLooksFor() {
+        for (final Product product : Product.values()) {
+            final HttpAnswer answer = ErrorCodes.answer(RequestErrors.of(new TimeoutException()), false, product);
+            final JsonNode body = Json.tree(new String(answer.body(), StandardCharsets.UTF_8));
+
+            assertEquals(List.of(503, -1007), List.of(answer.status(), body.get("code").asInt()));
+            assertTrue(body.get("msg").asText().contains("Unknown error, please check your request or try again later."));
+        }
+    }
+}

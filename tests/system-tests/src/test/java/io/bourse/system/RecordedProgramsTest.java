@@ -1,0 +1,133 @@
+package io.bourse.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.process.LogTail;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * Sends the recorded requests of each release to this build, and compares the answers with the recorded ones.
+ *
+ * <p>To record a release, add it to {@link Release}, add its new requests to {@code requests.txt}, and run this test with
+ * {@code -Dbourse.record=VERSION}. A recording is never changed afterwards.
+ */
+@Tag("gate")
+@Isolated("A request that times out while another test starts a cluster would count as a difference.")
+final class RecordedProgramsTest {
+    private static final Path ROOT = Path.of(System.getProperty("bourse.root", "../.."));
+    private static final Path FOLDER = ROOT.resolve("tests/system-tests/src/test/resources/releases");
+    private static final String[] OPTIONS = {"--no-demo", "--members", "1"};
+    private static final String REQUEST = "> ";
+    private static final String ANSWER = "< ";
+
+    @Test
+    void shouldAnswerTheRequestsOfEveryReleaseAsItDid() throws Exception {
+        for (final Release release : Release.values()) {
+            if (List.of(System.getProperty("bourse.record", "").split(",")).contains(release.version())) {
+                record(release);
+            }
+        }
+        final List<String> differences = new ArrayList<>();
+        try (ExchangeProcess exchange = ExchangeProcess.allInOne("recorded-programs", OPTIONS)) {
+            exchange.up();
+            for (final Release release : Release.values()) {
+                replay(release, exchange, differences);
+            }
+        }
+        for (final String accepted : lines("accepted-differences.txt")) {
+            assertTrue(differences.removeIf(each -> each.matches(accepted)), () -> "no longer a difference: " + accepted);
+        }
+        assertEquals("", String.join("\n", differences));
+    }
+
+    private static void replay(final Release release, final ExchangeProcess exchange, final List<String> differences)
+        throws Exception {
+        try (Program program = new Program(exchange, ROOT, release, release.ordinal())) {
+            final Iterator<String> lines = lines(release + ".txt").iterator();
+            while (lines.hasNext()) {
+                final String request = lines.next().substring(REQUEST.length());
+                final JsonNode recorded = RestClient.JSON.readTree(lines.next().substring(ANSWER.length()));
+                RecordedAnswer.differences(recorded, program.run(request))
+                    .forEach(difference -> differences.add(release + " " + request + " -> " + difference));
+            }
+        } catch (final AssertionError stuck) {
+            // A message usually fails to come because an earlier request was rejected.
+            throw new AssertionError(release + ": " + stuck.getMessage() + "\nThe differences so far, newest first:\n"
+                + String.join("\n", differences.reversed()) + "\n"
+                + LogTail.of(exchange.data().resolve("log/bourse.log"), 20), stuck);
+        }
+    }
+
+    /** Runs all requests twice, with other users and markets. What differs between the runs is not deterministic. */
+    private static void record(final Release release) throws Exception {
+        final Path tree = release.tree();
+        BinaryProgram.recordLayouts(tree, layoutFile(release));
+        final List<String> requests = requests(release);
+        final List<List<JsonNode>> runs = List.of(new ArrayList<>(), new ArrayList<>());
+        try (ExchangeProcess exchange = ExchangeProcess.allInOne("recording-" + release)) {
+            final List<String> up = new ArrayList<>(List.of("bash", tree.resolve("bourse").toString(), "up", "--detach",
+                "--data", exchange.data().toString(), "--http-port", Integer.toString(exchange.httpPort()),
+                "--cluster-port-base", Integer.toString(exchange.clusterPortBase())));
+            up.addAll(List.of(OPTIONS));
+            exchange.run(up).ok();
+            exchange.awaitReady();
+            for (int run = 0; run < runs.size(); run++) {
+                try (Program program = new Program(exchange, tree, release, run)) {
+                    for (final String request : requests) {
+                        runs.get(run).add(program.run(request));
+                    }
+                }
+            }
+        }
+        final List<String> lines = new ArrayList<>(List.of("# Recorded with release " + release + " by RecordedProgramsTest."));
+        for (int i = 0; i < requests.size(); i++) {
+            lines.add(REQUEST + requests.get(i));
+            lines.add(ANSWER + RecordedAnswer.of(runs.get(0).get(i), runs.get(1).get(i), requests.get(i).endsWith("| types")));
+        }
+        Files.write(FOLDER.resolve(release + ".txt"), lines);
+    }
+
+    /** The lines up to a "since" of a later release. A single line may end with "| since" or "| before" and a version. */
+    private static List<String> requests(final Release release) throws IOException {
+        final List<String> requests = new ArrayList<>();
+        for (final String line : lines("requests.txt")) {
+            final String version = line.substring(line.lastIndexOf(' ') + 1);
+            if (line.startsWith("since ")) {
+                if (isBefore(release, version)) {
+                    break;
+                }
+            } else if (!line.matches(".* \\| (since|before) \\S+")) {
+                requests.add(line);
+            } else if (line.endsWith("before " + version) == isBefore(release, version)) {
+                requests.add(line.substring(0, line.lastIndexOf(" | ")));
+            }
+        }
+        return requests;
+    }
+
+    private static boolean isBefore(final Release release, final String version) {
+        return release.compareTo(Release.valueOf("V" + version.replace('.', '_'))) < 0;
+    }
+
+    /** The file with the messages of the binary protocol of a release. */
+    static Path layoutFile(final Release release) {
+        return FOLDER.resolve(release + "-binary.txt");
+    }
+
+    private static List<String> lines(final String file) throws IOException {
+        return Files.readAllLines(FOLDER.resolve(file)).stream().filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .toList();
+    }
+}

@@ -1,0 +1,96 @@
+package io.bourse.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.Figures;
+import io.bourse.client.rest.RestClient;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Restarted roles have compiled their order path when they serve, although nobody sends an order to this exchange. */
+@Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
+final class WarmUpSystemTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final List<String> MEMBERS = List.of("member-0", "member-1", "member-2");
+    private static final List<String> GATEWAY_PATH = List.of("io.bourse.gateway.transport.identity.Authenticator.signed",
+        "io.bourse.gateway.api.rest.OrderResource.create", "io.bourse.gateway.api.binary.BinarySession.onMessage",
+        "io.bourse.gateway.api.fix.Requests.enter", "io.bourse.gateway.trading.reports.ReportAdapter.onAccepted");
+    private static final List<String> MEMBER_PATH = List.of("io.bourse.engine.Engine.newOrder",
+        "io.bourse.engine.Engine.cancelOrder", "io.bourse.engine.Engine.amendOrder", "io.bourse.engine.Engine.massQuote");
+    /** Only a leader runs it. */
+    private static final String INGRESS = "io.aeron.cluster.ConsensusModuleAgent.onIngressMessage";
+    /** A gateway's logon and the confirmations of consumers are events too. A warm-up has thousands. */
+    private static final int RESTART_EVENTS_MAX = 20;
+
+    @Test
+    void shouldCompileTheOrderPathBeforeARestartedRoleServes() throws IOException {
+        try (ExchangeProcess exchange = ExchangeProcess.patientCluster("warm-up", "--gateways=2", "--no-demo", "--no-restart")) {
+            exchange.up();
+            assertEquals(List.of(), compiled(exchange, "gateway-2", GATEWAY_PATH.subList(1, GATEWAY_PATH.size())));
+            assertEquals(List.of(), compiled(exchange, "member-0", MEMBER_PATH));
+            final JsonNode before = exchange.observer().state();
+
+            assertWarmWhenReady(exchange);
+            final JsonNode after = exchange.observer().state();
+            assertEquals(before.get("account_count").asLong(), after.get("account_count").asLong());
+            assertEquals(before.get("open_order_count").asLong(), after.get("open_order_count").asLong());
+            assertTrue(after.get("event_sequence").asLong() - before.get("event_sequence").asLong() <= RESTART_EVENTS_MAX,
+                "the state was " + before + ", then " + after);
+
+            Figures.note("cluster restart --all with warm-ups: " + exchange.command("restart", "--all").ok().elapsedMs() + " ms");
+            assertEquals(GATEWAY_PATH, compiled(exchange, "gateway", GATEWAY_PATH));
+            for (final String member : MEMBERS) {
+                assertEquals(MEMBER_PATH, compiled(exchange, member, MEMBER_PATH), member);
+                assertEquals(List.of(INGRESS), compiled(exchange, member, List.of(INGRESS)), member);
+                assertFalse(log(exchange, member).contains("bourse-warm-up"), "the log shows the scratch exchange");
+            }
+            assertEquals(List.of("0"), exchange.database().texts("select count(*) from orders"));
+            assertColdAfterCrash(exchange);
+        }
+    }
+
+    private static void assertWarmWhenReady(final ExchangeProcess exchange) throws IOException {
+        final RestClient gateway = RestClient.anonymous("http://127.0.0.1:" + (exchange.httpPort() + 1));
+        exchange.kill("gateway-2");
+        exchange.command("start", "gateway-2").ok();
+        Await.until("gateway-2 to be ready", PATIENCE, () -> gateway.get("/api/v1/ready").isOk());
+        final String log = log(exchange, "gateway-2");
+        final int endIndex = log.indexOf("the warm-up has ended");
+        assertTrue(endIndex >= 0, log);
+        assertTrue(endIndex < log.lastIndexOf("listens at"), log);
+        assertEquals(GATEWAY_PATH, compiled(exchange, "gateway-2", GATEWAY_PATH), log);
+    }
+
+    private static void assertColdAfterCrash(final ExchangeProcess exchange) throws IOException {
+        final int knownLength = log(exchange, "member-1").length();
+        exchange.kill("member-1");
+        exchange.command("start", "1").ok();
+        Await.until("member-1 to start", PATIENCE, () -> log(exchange, "member-1").indexOf("started in", knownLength) >= 0);
+        assertFalse(log(exchange, "member-1").substring(knownLength).contains("is warmed up"));
+    }
+
+    /** Those of the methods for which the process of a role has machine code. */
+    private static List<String> compiled(final ExchangeProcess exchange, final String role, final List<String> methods) {
+        final String code = exchange.run(List.of(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+            Long.toString(exchange.process(role).orElseThrow().pid()), "Compiler.codelist")).ok().output();
+        return methods.stream().filter(method -> code.contains(" " + method + "(")).toList();
+    }
+
+    private static String log(final ExchangeProcess exchange, final String role) throws IOException {
+        return Files.readString(exchange.data().resolve("log").resolve(role + ".log"));
+    }
+}
