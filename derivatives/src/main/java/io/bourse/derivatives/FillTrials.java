@@ -95,7 +95,10 @@ final class FillTrials {
         if (spendsDoubtfulProfit) {
             return CloseReason.INSUFFICIENT_MARGIN;
         }
-        final boolean isNoLessSafe = equity >= 0 && !Wide.isLess(equity, maintenanceBefore, equityBefore, maintenance);
+        // The closed lots of an isolated position take their share of its margin, so only rounding changes the ratio of the rest.
+        final long rounding = position.isIsolated() && position.market.since012() ? 1 : 0;
+        final boolean isNoLessSafe = equity >= 0 &&
+            !Wide.isLess(equity + 2 * rounding, maintenanceBefore, equityBefore, Math.max(0, maintenance - rounding));
         final boolean drainsStaleMargin = isFarFromMark && unleveraged > 0;
         return equity >= maintenance && !drainsStaleMargin || isNoLessSafe ? null : CloseReason.INSUFFICIENT_MARGIN;
     }

@@ -315,7 +315,9 @@ final class NaiveBooks {
             return false;
         }
         final boolean drains = isFar && unleveraged(a, pocket) > 0 && firmEquity(a, pocket) - unleveraged(a, pocket) < mm;
-        return e >= mm && !drains || e >= 0 && e * maintenanceBefore >= equityBefore * mm;
+        final long rounding = pocket == CROSS ? 0 : 1;
+        return e >= mm && !drains ||
+            e >= 0 && (e + 2 * rounding) * maintenanceBefore >= equityBefore * Math.max(0, mm - rounding);
     }
 
     private boolean mayHold(final int a, final NaiveMarket m) {

@@ -117,6 +117,21 @@ class TrueCrashTest {
     }
 
     @Test
+    void shouldNotRefuseAPartOfAnIsolatedPositionForItsRounding() {
+        ok(desk.isolate(1, 1, true));
+        openLong(desk, 20_000_00, 7, 901);
+        desk.hold(20, 99_37);
+        desk.hold(20);
+        assertTrue(desk.market(1).isStale());
+        for (long lots = 1; lots <= 40; lots++) {
+            ok(desk.order(SHORT, ProposedMarkets.reducing(1, lots, 95_03)));
+            ok(desk.order(1, ProposedMarkets.reducing(1, -lots, 95_03)));
+        }
+        assertEquals(List.of(), desk.closed);
+        assertEquals(81, desk.lots(1, 1));
+    }
+
+    @Test
     void shouldNotOfferTheOldPriceOfAStopAfterARecoveryInAHalt() {
         openLong(desk, 20_000_00, 5, 900);
         ok(desk.order(1, onMark(stop(1, 0, 95_00, 0), 0)));
