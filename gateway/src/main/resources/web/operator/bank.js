@@ -4,7 +4,7 @@ import { call, newId } from '../api.js';
 import { save } from '../controls.js';
 import { csv } from '../orders.js';
 import { decimal, optional, text } from './actions.js';
-import { drawBookings, readBookings, upload } from './bookings.js';
+import { drawBookings, readBookings, removal, upload } from './bookings.js';
 import { buttons } from './confirmation.js';
 import { amount, assetCell, code, get, link, panel } from './panel.js';
 import { say } from './say.js';
@@ -106,7 +106,7 @@ export const bank = {
   draw: ([accounts, batches, books], query) => [
     panel(say`Bank accounts`, accounts, { Asset: assetCell, 'Account holder': (row) => row.account_holder,
       'IBAN or account number': code('account_number'), 'Withdrawal fee': amount('withdrawal_fee', 'asset'),
-      Actions: (row) => buttons(upload(row.asset), exportAction(row.asset)) },
+      Actions: (row) => buttons(upload(row.asset), exportAction(row.asset), removal(row.asset)) },
     link(say`Enter a bank account under Assets.`, 'assets', {}), (row) => row.asset),
     books.map((each) => drawBookings(each, query)),
     panel(say`Withdrawals to pay`, batches, { Batch: (row) => row.batch ?? say`not exported yet`, Withdrawals: amount('count'),

@@ -49,6 +49,13 @@ export const upload = (asset) => ({ label: say`Read a statement`, scope: 'CUSTOD
     statement = { asset, ...await call('POST', `admin/assets/${asset}/bank-statement`, { body: { ...values, file: await packed(values.file) } }) };
   } });
 
+/** @param {string} asset */
+export const removal = (asset) => ({ label: say`Remove a statement`, scope: 'CUSTODY',
+  effect: say`The bookings of these days no longer count, unless they were credited. Read the right statements of these days again afterwards.`,
+  fields: [{ name: 'from_day', label: say`First day`, type: 'date' }, { name: 'to_day', label: say`Last day`, type: 'date' }],
+  send: (/** @type {Row} */ days) => call('DELETE', `admin/assets/${asset}/bank-statement`, { query: days }),
+  result: (/** @type {Row} */ answer) => say`Bookings removed: ${answer.voided_bookings}. Kept: ${answer.kept_bookings}.` });
+
 /** Each booking is a deposit with a reference of its own, so sending it again is safe. @param {Row[]} rows */
 async function creditEach(rows) {
   problems.clear();

@@ -419,6 +419,13 @@ export const TEXTS = {
   'All bookings from': ['Alle Buchungen ab', '全部记录，起始日期'],
   'Next page': ['Nächste Seite', '下一页'],
   'Read a statement': ['Kontoauszug einlesen', '读取对账单'],
+  'Remove a statement': ['Kontoauszug entfernen', '移除对账单'],
+  'First day': ['Erster Tag', '起始日期'],
+  'Last day': ['Letzter Tag', '结束日期'],
+  'Bookings removed: {0}. Kept: {1}.': ['Entfernte Buchungen: {0}. Behalten: {1}.', '已移除 {0} 笔，保留 {1} 笔。'],
+  'The bookings of these days no longer count, unless they were credited. Read the right statements of these days again afterwards.': [
+    'Die Buchungen dieser Tage zählen nicht mehr, außer sie wurden gutgeschrieben. Lesen Sie danach die richtigen Auszüge dieser Tage erneut ein.',
+    '这些日期的记录将不再计入，已入账的除外。之后请重新读取这些日期的正确对账单。'],
   'Export withdrawals': ['Auszahlungen exportieren', '导出提现'],
   '{0}: removed': ['{0}: entfernt', '{0}：已移除'],
   'Show all': ['Alle anzeigen', '显示全部'],

@@ -228,6 +228,9 @@ public final class Accounts {
 
     /** Members of an earlier release cannot decode a later command, so all refuse it until the rules are raised. */
     private boolean isInForce(final Command command) {
+        if (!Codec.isOfRelease011(command)) {
+            return owners.hasRules(RuleLevel.V0_12);
+        }
         return Codec.isOfRelease09(command) || owners.hasRules(Codec.isOfRelease010(command) ? RuleLevel.V0_10 : RuleLevel.V0_11);
     }
 

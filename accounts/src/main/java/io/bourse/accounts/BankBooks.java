@@ -71,6 +71,16 @@ final class BankBooks {
         days.forEach(day -> rows.put(joined(day(asset, day.day()), day)));
     }
 
+    void forgetBalances(final String asset, final long day) {
+        requireDay(day);
+        final BankDay forgotten = new BankDay(asset, day, day(asset, day).sum(), null, null, 0);
+        if (forgotten.sum() == 0) {
+            rows.list(BankDay.class, Index.BANK_DAY.path(asset, day)).forEach(rows::remove);
+        } else {
+            rows.put(forgotten);
+        }
+    }
+
     void setColumns(final String asset, final BankColumns columns) {
         Refused.require(columns.asset().equals(asset), RejectReason.MALFORMED);
         rows.remove(columns);

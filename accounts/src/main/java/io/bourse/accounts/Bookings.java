@@ -4,6 +4,7 @@ import io.bourse.accounts.data.BankRows.BankBook;
 import io.bourse.accounts.data.BankRows.Booking;
 import io.bourse.accounts.data.BankRows.Booking.Doubt;
 import io.bourse.accounts.data.BankRows.Booking.Outcome;
+import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
@@ -11,6 +12,7 @@ import io.bourse.accounts.data.Row;
 import io.bourse.engine.RejectReason;
 import io.bourse.engine.RuleLevel;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,6 +21,8 @@ import java.util.UUID;
 final class Bookings {
     private static final long AMOUNT_MAX = 999_999_999_999_999_999L;
     private static final long NUMBER_MAX = 999_999_999;
+    /** So many open debits of one customer, payer or amount hold a payment without being read. */
+    private static final int DEBITS_MAX = 100;
 
     private final Rows rows;
     private final Owners owners;
@@ -38,6 +42,7 @@ final class Bookings {
         switch (command) {
             case final Command.NoteBookings it -> note(asset, it);
             case final Command.NoteBankDays it -> books.noteBalances(asset, it.days());
+            case final Command.ForgetBankDay it -> books.forgetBalances(asset, it.day());
             case final Command.SetBankColumns it -> books.setColumns(asset, it.columns());
             case final Command.DecideBooking it -> decide(required(asset, it.reference()), it);
         }
@@ -68,8 +73,11 @@ final class Bookings {
     }
 
     private boolean hasOpenDebit(final Booking credit, final String mark) {
-        return rows.from(Index.OPEN_DEBIT.path(credit.asset(), mark), Index.OPEN_DEBIT.path(credit.asset(), mark, credit.day()))
-            .findAny().isPresent();
+        final long firstDay = credit.day() - (owners.hasRules(RuleLevel.V0_12) ? Booking.NEARBY_DAYS : 0);
+        final List<Booking> debits = rows
+            .from(Index.OPEN_DEBIT.path(credit.asset(), mark), Index.OPEN_DEBIT.path(credit.asset(), mark, firstDay))
+            .limit(DEBITS_MAX).map(entry -> Codec.decode(entry.getValue(), Booking.class)).toList();
+        return debits.size() == DEBITS_MAX || debits.stream().anyMatch(debit -> debit.mayFollow(credit));
     }
 
     private void note(final String asset, final Command.NoteBookings it) {

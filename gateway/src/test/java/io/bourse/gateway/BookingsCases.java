@@ -21,6 +21,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -156,6 +157,25 @@ abstract class BookingsCases {
     }
 
     @Test
+    void shouldRemoveAStatementThatWasReadByMistake() {
+        final String head = "Date,Amount,Payer,Reference,Balance\n";
+        ok(credit(read(head + "2026-03-04,50,Ada,@0,1050").get(0), 0));
+        read(head + "2026-03-05,61,Ben,@1,70061\n2026-03-06,9,Cem,rent,70070");
+
+        final Answer removed = ok(operator.delete(path + "/bank-statement?from_day=2026-03-05&to_day=2026-03-06"));
+        assertEquals("2 0", removed.text("voided_bookings") + " " + removed.text("kept_bookings"));
+        assertEquals("1050", ok(operator.get(path + "/bank-reconciliation")).text("bank_balance"));
+        assertStates("CREDITED CLOSED CLOSED", RestClient.JSON.valueToTree(all()));
+        assertStates("READY", read(head + "2026-03-05,20,Ben,@1,1070"));
+        assertEquals(Map.of("OPENING_BALANCE", 1000, "OPEN_BOOKINGS", 20), differences());
+
+        final String days = path + "/bank-statement?from_day=2026-03-04&to_day=";
+        assertEquals("1", ok(operator.delete(days + "2026-03-04")).text("kept_bookings"));
+        assertEquals("OUT_OF_RANGE", operator.delete(days + "2026-03-03").text("code"));
+        assertEquals("OUT_OF_RANGE", operator.delete(days + "2026-02-30").text("code"));
+    }
+
+    @Test
     void shouldFindNoGapAroundABackValuedLine() throws IOException {
         ok(upload(sample("back-valued.sta")));
         assertEquals(Map.of("OPENING_BALANCE", 100, "OPEN_BOOKINGS", 180), differences());
@@ -248,6 +268,76 @@ abstract class BookingsCases {
         differences.putIfAbsent("RECALLED_AFTER_CREDIT", 0);
         assertEquals(Map.of("OPENING_BALANCE", BankHistory.OPENING, "OWN_MONEY", -10,
             "RECALLED_AFTER_CREDIT", -IntStream.of(owed).sum()), differences);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldCountNothingTwiceInTheStatementsOfARealBank(final long seed) {
+        final Random random = new Random(new SplittableRandom(seed).nextLong());
+        final RealBankHistory bank = new RealBankHistory(random, asset, references);
+        final Set<String> recalledTags = new HashSet<>();
+        for (int round = 0; round < 6; round++) {
+            final int from = bank.lines.get(random.nextInt(bank.lines.size())).day();
+            final List<RealBankHistory.Line> shown = bank.between(from, random.nextInt(from, RealBankHistory.DAYS));
+            final RealBankHistory.Layout layout = RealBankHistory.Layout.values()[random.nextInt(6)];
+            final String foreign = bank.statementOfOtherAccount(layout, shown);
+            if (!foreign.equals(bank.statement(layout, shown))) {
+                assertEquals("BAD_FILE", upload(foreign, Map.of()).text("code"), foreign);
+            }
+            ok(upload(bank.statement(layout, shown),
+                layout == RealBankHistory.Layout.CSV_BY_VALUE_DAY ? Map.of("column", "date=Value date") : Map.of()));
+            RealBankHistory.namedRecalls(layout, shown).forEach(recall -> recalledTags.add(recall.recalledTag()));
+            assertNothingCountsTwice(bank, recalledTags);
+            waiting().stream().filter(_ -> random.nextBoolean()).filter(BookingsCases::isPossibleDuplicate)
+                .forEach(row -> resolve(bank, row));
+        }
+
+        read(bank.statement(RealBankHistory.Layout.CAMT, bank.lines));
+        waiting().stream().filter(row -> bank.of(row).size() > 1)
+            .forEach(sum -> ok(decide(sum, Map.of("booking_outcome", "VOID"))));
+        waiting().stream().filter(BookingsCases::isPossibleDuplicate).forEach(row -> resolve(bank, row));
+        for (final JsonNode recall : waiting().stream().filter(row -> row.path("quantity").asDouble() < 0).toList()) {
+            final String tag = bank.of(recall).getFirst().recalledTag();
+            final JsonNode paid = waiting().stream().filter(row -> bank.of(row).getFirst().tag().equals(tag)).findFirst()
+                .orElseThrow(() -> new AssertionError("no booking has " + tag + ": " + all()));
+            ok(decide(recall, Map.of("booking_outcome", "SENT_BACK", "partner", id(paid))));
+        }
+        for (final JsonNode row : waiting()) {
+            assertEquals("READY", row.path("booking_state").asText(), row::toString);
+            ok(credit(row, CUSTOMERS.stream().map(RestClient::userId).toList().indexOf(row.path("user_id").asText())));
+        }
+        for (int customer = 0; customer < CUSTOMERS.size(); customer++) {
+            assertEquals(bank.stayed(customer), balance(customer), () -> all().toString());
+        }
+    }
+
+    /** Whatever is not held could be credited or assigned without a question. */
+    private void assertNothingCountsTwice(final RealBankHistory bank, final Set<String> recalledTags) {
+        final Set<String> counted = new HashSet<>();
+        for (final JsonNode row : waiting()) {
+            final boolean isCredit = row.path("quantity").asDouble() > 0;
+            if (isCredit && !isPossibleDuplicate(row)) {
+                bank.of(row).forEach(part -> assertTrue(counted.add(part.tag()), () -> part + " counts twice in " + all()));
+            }
+            final RealBankHistory.Part first = bank.of(row).getFirst();
+            if (bank.of(row).size() == 1 && recalledTags.contains(first.tag())) {
+                assertEquals("HELD", row.path("booking_state").asText(), () -> first + " was recalled in " + all());
+                assertEquals("BOOKING_HELD", credit(row, first.customer()).text("code"));
+            }
+        }
+    }
+
+    /** The operator asks the bank about a possible duplicate. The parts of a batch take the place of its sum. */
+    private void resolve(final RealBankHistory bank, final JsonNode row) {
+        final List<JsonNode> others = waiting().stream().filter(each -> !isPossibleDuplicate(each))
+            .filter(each -> !Collections.disjoint(bank.of(each), bank.of(row))).toList();
+        final boolean isKnown = others.stream().anyMatch(each -> bank.of(each).size() <= bank.of(row).size());
+        others.stream().filter(_ -> !isKnown).forEach(sum -> ok(decide(sum, Map.of("booking_outcome", "VOID"))));
+        ok(decide(row, Map.of("booking_outcome", isKnown ? "VOID" : "OPEN")));
+    }
+
+    private List<JsonNode> waiting() {
+        return all().stream().filter(row -> is(row, "OPEN")).toList();
     }
 
     /** The operator trusts whatever is ready, and asks the bank only about what is held. */

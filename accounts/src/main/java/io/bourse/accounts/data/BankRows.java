@@ -26,6 +26,9 @@ public interface BankRows {
     record Booking(
         String asset, long day, long amount, long number, Message.Evidence evidence, Outcome outcome, @Nullable Doubt doubt,
         @Nullable UUID creditedId, @Nullable String link, @Nullable String partner) implements Row {
+        /** How far the value date of a payment may lie from the day of its booking. */
+        public static final int NEARBY_DAYS = 14;
+
         private static final Pattern REFERENCE = Pattern.compile("booking_(20\\d\\d-\\d\\d-\\d\\d)_(-?\\d{1,18})_(\\d{1,9})");
 
         /** What has become of a booking. The order is stored in {@link BankBook#sums}. */
@@ -109,6 +112,11 @@ public interface BankRows {
                 addIf(!hasPayer, marks, "no payer " + size);
             }
             return marks;
+        }
+
+        /** Whether this debit is late enough to take a payment back. A recall often gets the value date of its payment. */
+        public boolean mayFollow(final Booking payment) {
+            return day >= payment.day - (evidence.dateKind() == payment.evidence.dateKind() ? 0 : NEARBY_DAYS);
         }
 
         /** Its place among the waiting bookings. Debits come first, because they may hold up payments. */

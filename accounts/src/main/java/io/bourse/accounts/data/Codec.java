@@ -63,7 +63,8 @@ public final class Codec {
         Command.CancelWithdrawal.class, Command.ImportLevel.class, Row.Told.class,
         Row.Booking.class, Row.BankBook.class, Row.BankDay.class, Row.BankColumns.class, Message.Evidence.class,
         Command.NoteBookings.class, Command.NoteBankDays.class, Command.SetBankColumns.class, Command.DecideBooking.class,
-        Command.Agree.class, Command.PayFund.class, Command.DelistAtPrice.class, Command.ShareDeficit.class);
+        Command.Agree.class, Command.PayFund.class, Command.DelistAtPrice.class, Command.ShareDeficit.class,
+        Command.ForgetBankDay.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;
@@ -112,6 +113,11 @@ public final class Codec {
     /** Whether members of release 0.10.0 know its type. */
     public static boolean isOfRelease010(final Message message) {
         return BY_TYPE.get(message.getClass()).code <= BY_TYPE.get(Row.Told.class).code;
+    }
+
+    /** Whether release 0.11 knows this message. */
+    public static boolean isOfRelease011(final Message message) {
+        return BY_TYPE.get(message.getClass()).code <= BY_TYPE.get(Command.ShareDeficit.class).code;
     }
 
     /** The components of a message, in their order. */

@@ -452,6 +452,10 @@ public sealed interface Command extends Message {
     record NoteBankDays(int assetId, List<Row.BankDay> days) implements Command, OfBookings {
     }
 
+    /** Removes the balances that statements have shown for a day since 1970. */
+    record ForgetBankDay(int assetId, long day) implements Command, OfBookings {
+    }
+
     /** Saves the choices for a layout. */
     record SetBankColumns(int assetId, Row.BankColumns columns) implements Command, OfBookings {
     }

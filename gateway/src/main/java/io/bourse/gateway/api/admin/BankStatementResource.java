@@ -2,8 +2,10 @@ package io.bourse.gateway.api.admin;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.client.Asset;
+import io.bourse.gateway.business.bank.BankAccount;
 import io.bourse.gateway.business.bank.BookingReview;
 import io.bourse.gateway.business.bank.StatementImport;
+import io.bourse.gateway.business.bank.StatementRemoval;
 import io.bourse.gateway.business.sheets.Source;
 import io.bourse.gateway.business.sheets.Spellings;
 import io.bourse.gateway.business.users.Registry;
@@ -21,6 +23,8 @@ import io.bourse.persistence.query.Overview;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +35,7 @@ import static io.bourse.gateway.transport.identity.Access.CUSTODY;
 
 /** Stores the bookings of a bank statement. The route for deposits then credits each, once. */
 public final class BankStatementResource {
+    private static final String PATH = "/api/v1/admin/assets/{symbol}/bank-statement";
     private static final int UNPACKED_LENGTH_MAX = 8 << 20;
     /** More could not be stored and reviewed within the deadline of a response. */
     private static final int ENTRIES_MAX = 2_000;
@@ -54,8 +59,31 @@ public final class BankStatementResource {
     }
 
     public List<Route> routes() {
-        return List.of(Route.post("/api/v1/admin/assets/{symbol}/bank-statement", CUSTODY, one(Review.class, this::review),
-            Field.data("file"), Field.text("decimal"), Field.text("date_order"), Field.text("column"), Field.text("ignore")));
+        return List.of(
+            Route.post(PATH, CUSTODY, one(Review.class, this::review), Field.data("file"), Field.text("decimal"),
+                Field.text("date_order"), Field.text("column"), Field.text("ignore")),
+            Route.delete(PATH, CUSTODY, one(Removed.class, this::remove), Field.text("from_day"), Field.text("to_day")));
+    }
+
+    private Removed remove(final HttpCall call) {
+        final Asset asset = catalogue.asset(call.parameters().required("symbol"));
+        final LocalDate from = day(call.parameters(), "from_day");
+        final LocalDate to = day(call.parameters(), "to_day");
+        if (to.isBefore(from) || !to.isBefore(from.plusDays(StatementRemoval.DAYS_MAX))) {
+            throw RequestCode.OUT_OF_RANGE.error("From from_day to to_day must be 1 to " + StatementRemoval.DAYS_MAX + " days.");
+        }
+        BankAccount.terms(registry, asset);
+        final StatementRemoval removal = StatementRemoval.of(registry, asset, from, to);
+        return new Removed(removal.voidedCount(), removal.keptCount());
+    }
+
+    private static LocalDate day(final Parameters parameters, final String name) {
+        final String text = parameters.required(name);
+        try {
+            return LocalDate.parse(text.matches("20[0-9-]{8}") ? text : "");
+        } catch (final DateTimeParseException wrong) {
+            throw RequestCode.OUT_OF_RANGE.error("The field " + name + " must be a date such as 2026-03-04.");
+        }
     }
 
     private Review review(final HttpCall call) {
@@ -124,6 +152,9 @@ public final class BankStatementResource {
                 notes.add(line);
             }
         }
+    }
+
+    record Removed(int voidedBookings, int keptBookings) {
     }
 
     record Reviewed(long line, @JsonUnwrapped ShownBooking booking) {

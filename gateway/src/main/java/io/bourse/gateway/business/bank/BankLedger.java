@@ -4,6 +4,7 @@ import io.bourse.accounts.data.BankRows.BankBook;
 import io.bourse.accounts.data.BankRows.BankDay;
 import io.bourse.accounts.data.BankRows.Booking.Outcome;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.persistence.query.Holdings;
@@ -63,7 +64,7 @@ public record BankLedger(BankBook book, Long opening, LocalDate lastDay, List<Ga
         final List<Gap> gaps = new ArrayList<>();
         for (final Gap gap : all) {
             gaps.add(gap);
-            final LocalDate earliest = gap.to.minusDays(StatementImport.NEARBY_DAYS);
+            final LocalDate earliest = gap.to.minusDays(Row.Booking.NEARBY_DAYS);
             long sum = 0;
             for (int i = gaps.size() - 1; i >= 0 && !gaps.get(i).to.isBefore(earliest); i--) {
                 sum += gaps.get(i).amount;

@@ -10,8 +10,8 @@ import io.bourse.gateway.business.users.Users;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** Says what an operator can do with the bookings of an asset at this moment. The members check that again at each credit. */
@@ -19,7 +19,8 @@ public final class BookingReview {
     /** Beyond this, a payment may be shown as ready although the members hold it. */
     private static final int DEBITS_MAX = 10_000;
 
-    private final Map<String, Booking> newestDebitByMark = new HashMap<>();
+    /** For each mark, the newest debit with each kind of date. */
+    private final Map<String, Map<Long, Booking>> newestDebits = new HashMap<>();
     private final Map<UUID, Optional<Users.User>> customers = new HashMap<>();
     private final Users users;
     private final long minDeposit;
@@ -32,7 +33,8 @@ public final class BookingReview {
         minDeposit = BankAccount.terms(registry, asset).minDeposit();
         registry.list(Booking.class, Index.WAITING_BOOKING.path(asset.symbol(), -1L), null, DEBITS_MAX).stream()
             .filter(debit -> debit.outcome() == Outcome.OPEN)
-            .forEach(debit -> debit.marks().forEach(mark -> newestDebitByMark.put(mark, debit)));
+            .forEach(debit -> debit.marks().forEach(mark ->
+                newestDebits.computeIfAbsent(mark, _ -> new TreeMap<>()).put(debit.evidence().dateKind(), debit)));
     }
 
     /** The customer who has got it, or else the one whom it names. */
@@ -46,8 +48,8 @@ public final class BookingReview {
         if (booking.amount() < 0 || booking.partner() != null) {
             return Optional.empty();
         }
-        return booking.marks().stream().map(newestDebitByMark::get).filter(Objects::nonNull)
-            .filter(debit -> debit.day() >= booking.day()).findFirst();
+        return booking.marks().stream().flatMap(mark -> newestDebits.getOrDefault(mark, Map.of()).values().stream())
+            .filter(debit -> debit.mayFollow(booking)).findFirst();
     }
 
     public Optional<Doubt> doubt(final Booking booking) {

@@ -5,8 +5,11 @@ import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -144,11 +147,28 @@ final class CamtStatement {
                 unplaced.add(parts.get(i));
             }
         }
-        if (rest != 0) {
+        if (rest < 0 && !unplaced.isEmpty() && -rest >= unplaced.size()) {
+            addShares(entry, parts, unplaced, rest);
+        } else if (rest != 0) {
             final String names = unplaced.stream().map(part -> part.text("RltdPties/Dbtr/Nm", "RltdPties/Dbtr/Pty/Nm") + " " +
                 text(part)).map(String::strip).filter(each -> !each.isEmpty()).map(": "::concat).collect(Collectors.joining());
             add(entry, entry, rest, "A batch of payments whose amounts are not all listed" + names, "");
             statement.markCollective(entries.getLast());
+        }
+    }
+
+    /** Parts of a debit without amounts share what is left of it equally, so that each holds the payment that it names. */
+    private void addShares(
+        final XmlElement entry, final List<XmlElement> parts, final List<XmlElement> unplaced, final long rest) {
+        final Set<XmlElement> sharing = Collections.newSetFromMap(new IdentityHashMap<>());
+        sharing.addAll(unplaced);
+        long remainder = rest % unplaced.size();
+        for (int i = 0; i < parts.size(); i++) {
+            if (sharing.contains(parts.get(i))) {
+                add(entry, parts.get(i), rest / unplaced.size() + remainder, "An equal share of a batch: " + text(parts.get(i)),
+                    "/" + (i + 1));
+                remainder = 0;
+            }
         }
     }
 
@@ -177,6 +197,9 @@ final class CamtStatement {
             isBooked ? Entry.Status.BOOKED : Entry.Status.PENDING, part.text(party + "/Nm", party + "/Pty/Nm"), text,
             Statement.NO_IDS.contains(id) ? null : id + idEnd, isReversal);
         statement.add(read);
+        if (entry.text("BookgDt/DtTm").matches(".*(Z|[+-]00:00)")) {
+            statement.markDateKind(read, Statement.UTC_DAY);
+        }
         entries.add(read);
     }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which of the entries with one day and amount are bookings that are stored already. An entry is a new payment only if
@@ -97,6 +98,11 @@ final class EqualBookings {
             areOfOneBatch(known, it) || known.layout() != it.layout() && (known.namedId() == null || it.namedId() == null));
     }
 
+    /** The real bookings that no entry shows. */
+    Stream<Booking> unmatched() {
+        return unmatched.stream().filter(each -> !isVoid(each));
+    }
+
     boolean hasUnmatched() {
         return !unmatched.isEmpty();
     }
@@ -115,8 +121,9 @@ final class EqualBookings {
     List<Booking> changes(final String asset, final Predicate<Sighting> isNearby) {
         final List<Booking> changes = new ArrayList<>();
         final Set<Evidence> seen = new HashSet<>();
-        final List<Booking> rest = unmatched.stream().filter(each -> !isVoid(each)).toList();
-        long excess = sightings.stream().filter(it -> it.entry.isBooked()).filter(it -> it.booking != null).count() - realCount;
+        final List<Booking> rest = List.copyOf(unmatched);
+        long excess = sightings.stream().filter(it -> it.entry.isBooked()).filter(it -> it.booking != null).count() -
+            realCount + unmatched().filter(this::hasOtherDateKind).count();
         for (final Sighting it : sightings) {
             final boolean isRepeated = it.evidence.bankId() != null && seen.contains(it.evidence);
             seen.add(it.evidence);
@@ -134,6 +141,11 @@ final class EqualBookings {
             }
         }
         return changes;
+    }
+
+    /** Such a booking is not expected on this day in the file. */
+    private boolean hasOtherDateKind(final Booking booking) {
+        return sightings.isEmpty() || sightings.getFirst().evidence.dateKind() != booking.evidence().dateKind();
     }
 
     private void match(final Clue clue, final Entry.Status status) {
@@ -154,7 +166,7 @@ final class EqualBookings {
         for (final Sighting it : open) {
             final Object key = clue.of(it.evidence, it.evidence.namedId());
             final List<Booking> candidates = byClue.getOrDefault(key, List.of());
-            it.booking = candidates.stream().limit(CANDIDATES_MAX).filter(each -> agree(each.evidence(), it.evidence, clue))
+            it.booking = candidates.stream().limit(CANDIDATES_MAX).filter(each -> agree(each, it.evidence, clue))
                 .findFirst().orElse(null);
             if (it.booking != null) {
                 it.isOneOfSeveral = counts.get(key) > 1;
@@ -201,12 +213,18 @@ final class EqualBookings {
     }
 
     /** Whether nothing speaks against the two being one payment. */
-    private static boolean agree(final Evidence a, final Evidence b, final Clue clue) {
+    private static boolean agree(final Booking booking, final Evidence b, final Clue clue) {
+        final Evidence a = booking.evidence();
         if (differ(a, b) || haveOtherIds(a, b)) {
             return false;
         }
         if (hasSameId(a, b)) {
             return true;
+        }
+        // The value day of one payment may be the booking day of an equal one, and a void booking must not hide another payment.
+        final boolean needsSameText = a.dateKind() != b.dateKind() || isVoid(booking);
+        if (needsSameText && !BankWords.plain(a.text()).equals(BankWords.plain(b.text()))) {
+            return false;
         }
         final boolean haveOtherBalances = a.layout() == b.layout() && areOther(a.balance(), b.balance());
         final boolean haveOtherPayers = clue == Clue.TEXT && a.payerHash() != 0 && b.payerHash() != 0;

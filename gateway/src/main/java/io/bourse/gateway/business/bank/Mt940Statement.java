@@ -144,7 +144,7 @@ final class Mt940Statement {
                 field.getDebitCreditMark().startsWith("R") || "RTI".equals(field.getIdentificationCode()));
             statement.add(entry);
             if (Objects.toString(field.getEntryDate(), "").isBlank()) {
-                statement.markValueDated(entry);
+                statement.markDateKind(entry, Statement.VALUE_DAY);
             }
             entries.add(entry);
         }

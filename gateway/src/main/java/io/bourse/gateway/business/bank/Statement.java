@@ -25,6 +25,8 @@ public final class Statement {
     /** The kind of date that the standard formats have. */
     static final String BOOKING_DAY = "booking";
     static final String VALUE_DAY = "value";
+    /** The day of a booking time in UTC, which need not be the day at the bank. */
+    static final String UTC_DAY = "utc";
     /** What they have in place of an id. */
     static final List<String> NO_IDS = List.of("", "NONREF", "NOTPROVIDED");
     private static final int AMOUNT_DIGITS_MAX = 18;
@@ -33,7 +35,7 @@ public final class Statement {
 
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Entry, Long> balances = new IdentityHashMap<>();
-    private final Set<Entry> valueDated = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<Entry, String> otherDateKinds = new IdentityHashMap<>();
     private final Set<Entry> collective = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> skippedCurrencies = new TreeSet<>();
     private final NavigableMap<LocalDate, BankDay> days = new TreeMap<>();
@@ -71,12 +73,12 @@ public final class Statement {
     }
 
     String dateKind(final Entry entry) {
-        return valueDated.contains(entry) ? VALUE_DAY : dateKind;
+        return otherDateKinds.getOrDefault(entry, dateKind);
     }
 
     /** Notes that the day of an entry is not that of its booking. */
-    void markValueDated(final Entry entry) {
-        valueDated.add(entry);
+    void markDateKind(final Entry entry, final String kind) {
+        otherDateKinds.put(entry, kind);
     }
 
     /** Notes that an entry is the sum of several payments, so it belongs to no one whom it names. */
@@ -155,8 +157,8 @@ public final class Statement {
     void addBalances(
         final long line, final List<Entry> between, final Long opening, final long closing, final LocalDate firstDay,
         final LocalDate lastDay) {
-        final Function<Entry, LocalDate> dayOf = it ->
-            valueDated.contains(it) && (it.day().isBefore(firstDay) || it.day().isAfter(lastDay)) ? lastDay : it.day();
+        final Function<Entry, LocalDate> dayOf = it -> VALUE_DAY.equals(otherDateKinds.get(it)) &&
+            (it.day().isBefore(firstDay) || it.day().isAfter(lastDay)) ? lastDay : it.day();
         final List<Entry> booked = between.stream().filter(Entry::isBooked).sorted(Comparator.comparing(dayOf)).toList();
         final long sum = booked.stream().mapToLong(Entry::amount).sum();
         if (opening != null && opening + sum != closing) {

@@ -36,10 +36,10 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.bourse.accounts.data.BankRows.Booking.NEARBY_DAYS;
+
 /** Stores the bookings and balances of a statement in the members. It moves no money, and can be repeated after any failure. */
 public final class StatementImport {
-    /** How far the value date of a payment may lie from the day of its booking. */
-    static final int NEARBY_DAYS = 14;
     /** A day with more amounts that a file does not show is not searched for parts, and its new entries are held. */
     private static final int UNMATCHED_AMOUNTS_MAX = 1_000;
     private static final int DAYS_PER_COMMAND = 100;
@@ -48,6 +48,7 @@ public final class StatementImport {
     private final Map<Key, EqualBookings> groups = new LinkedHashMap<>();
     /** The groups with stored bookings that the file does not show, by their day and the sign of their amount. */
     private final Map<Key, List<EqualBookings>> unmatched = new HashMap<>();
+    private final NearbySums nearbySums = new NearbySums();
     private final Registry registry;
     private final Asset asset;
     private final Source source;
@@ -123,6 +124,7 @@ public final class StatementImport {
         groups.values().forEach(EqualBookings::match);
         groups.entrySet().stream().filter(group -> group.getValue().hasUnmatched()).forEach(group -> unmatched.computeIfAbsent(
             new Key(group.getKey().day, Long.signum(group.getKey().amount)), _ -> new ArrayList<>()).add(group.getValue()));
+        groups.values().stream().flatMap(EqualBookings::unmatched).forEach(nearbySums::add);
         final List<Booking> changes = new ArrayList<>();
         groups.values().forEach(group -> changes.addAll(group.changes(asset.symbol(), it -> isNearby(it) || overlaps(it))));
         changes.sort(Comparator.comparing((final Booking each) -> each.amount() > 0).thenComparing(Booking::day));
@@ -154,7 +156,8 @@ public final class StatementImport {
     private boolean overlaps(final Sighting it) {
         final List<EqualBookings> others =
             unmatched.getOrDefault(new Key(it.entry.day().toEpochDay(), Long.signum(it.entry.amount())), List.of());
-        return others.size() > UNMATCHED_AMOUNTS_MAX || others.stream().anyMatch(group -> group.mayOverlap(it.evidence));
+        return others.size() > UNMATCHED_AMOUNTS_MAX || others.stream().anyMatch(group -> group.mayOverlap(it.evidence)) ||
+            nearbySums.mayOverlap(it.entry, it.evidence);
     }
 
     private static Key key(final Sighting it, final int daysLater) {

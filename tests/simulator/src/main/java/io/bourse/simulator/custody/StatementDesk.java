@@ -44,7 +44,7 @@ final class StatementDesk {
     private final Scheduler scheduler;
     private Asset asset;
 
-    private enum Action { READ, CREDIT, DECIDE }
+    private enum Action { READ, CREDIT, DECIDE, FORGET }
 
     private record File(String text) implements Source {
         @Override
@@ -80,6 +80,7 @@ final class StatementDesk {
         scheduler.trace().note(NAME, "the operator tries " + action);
         switch (action) {
             case READ -> read(registry);
+            case FORGET -> registry.execute(new Command.ForgetBankDay(asset.assetId(), scheduler.pick(bookings).day()));
             case CREDIT -> credit(registry, scheduler.pick(bookings));
             case DECIDE -> decide(registry, scheduler.pick(bookings));
             default -> throw new IllegalArgumentException(action.name());
