@@ -79,7 +79,7 @@
       <validValue name="LOGGED_OUT" description="The client asked for it">1000</validValue>
       <validValue name="MALFORMED_FRAME" description="Invalid length, schema, template or version">1001</validValue>
       <validValue name="NOT_LOGGED_ON" description="Another message was sent before Logon, or Logon was sent twice">1002</validValue>
-      <validValue name="LOGON_TIMEOUT" description="No Logon arrived in time, or the exchange did not response in time">1003</validValue>
+      <validValue name="LOGON_TIMEOUT" description="No Logon arrived in time, or the exchange did not respond in time">1003</validValue>
       <validValue name="NOT_AUTHENTICATED" description="Unknown or revoked key, or a wrong or repeated signature">1004</validValue>
       <validValue name="BAD_TIMESTAMP" description="More than 5 s from the gateway's clock">1005</validValue>
       <validValue name="SCOPE_MISSING" description="A logon needs the scope READ or TRADE, a request TRADE">1006</validValue>
@@ -93,6 +93,128 @@
       <validValue name="THROTTLED" description="More requests per second than LogonAck allows">1014</validValue>
       <validValue name="NO_LEADER" description="The exchange did not accept the request in time, or the gateway has lost the cluster">1015</validValue>
       <validValue name="NUMBER_TOO_LOW" description="The request number is not higher than that of the previous request">1016</validValue>
+    </enum>
+    <enum name="ResultCode" encodingType="uint16" description="The values of every field code: those of the engine, which the error reference explains, and those of SessionCode">
+      <validValue name="OK">0</validValue>
+      <validValue name="MALFORMED">1</validValue>
+      <validValue name="NOT_AUTHORISED">2</validValue>
+      <validValue name="UNKNOWN_INSTRUMENT">10</validValue>
+      <validValue name="INSTRUMENT_NOT_TRADING">11</validValue>
+      <validValue name="UNKNOWN_ACCOUNT">12</validValue>
+      <validValue name="ACCOUNT_BLOCKED">13</validValue>
+      <validValue name="INVALID_SIDE">14</validValue>
+      <validValue name="INVALID_ORDER_TYPE">15</validValue>
+      <validValue name="INVALID_TIME_IN_FORCE">16</validValue>
+      <validValue name="INVALID_PRICE">17</validValue>
+      <validValue name="INVALID_QUANTITY">18</validValue>
+      <validValue name="QUANTITY_BELOW_MINIMUM">19</validValue>
+      <validValue name="QUANTITY_ABOVE_MAXIMUM">20</validValue>
+      <validValue name="PRICE_ABOVE_MAXIMUM">21</validValue>
+      <validValue name="NOTIONAL_BELOW_MINIMUM">22</validValue>
+      <validValue name="NOTIONAL_ABOVE_MAXIMUM">23</validValue>
+      <validValue name="DUPLICATE_CLIENT_ORDER_ID">24</validValue>
+      <validValue name="TOO_MANY_OPEN_ORDERS">25</validValue>
+      <validValue name="INSUFFICIENT_BALANCE">26</validValue>
+      <validValue name="UNKNOWN_ORDER">27</validValue>
+      <validValue name="OVERFLOW">28</validValue>
+      <validValue name="NO_REFERENCE_PRICE">29</validValue>
+      <validValue name="UNKNOWN_ASSET">40</validValue>
+      <validValue name="INVALID_AMOUNT">41</validValue>
+      <validValue name="IDEMPOTENCY_MISMATCH">42</validValue>
+      <validValue name="UNKNOWN_WITHDRAWAL">43</validValue>
+      <validValue name="DUPLICATE_SYMBOL">44</validValue>
+      <validValue name="INVALID_DEFINITION">45</validValue>
+      <validValue name="LIMIT_REACHED">46</validValue>
+      <validValue name="INVALID_STATE">47</validValue>
+      <validValue name="INVALID_STOP_PRICE">48</validValue>
+      <validValue name="WOULD_TRIGGER_IMMEDIATELY">49</validValue>
+      <validValue name="INVALID_TRAILING_DELTA">50</validValue>
+      <validValue name="INVALID_DISPLAY_QUANTITY">51</validValue>
+      <validValue name="INVALID_EXPIRY">52</validValue>
+      <validValue name="INVALID_SELF_TRADE_PREVENTION">53</validValue>
+      <validValue name="POST_ONLY_WOULD_CROSS">54</validValue>
+      <validValue name="PRICE_OUTSIDE_BAND">55</validValue>
+      <validValue name="SESSION_BLOCKED">56</validValue>
+      <validValue name="OPEN_NOTIONAL_ABOVE_LIMIT">57</validValue>
+      <validValue name="ORDER_NOT_AMENDABLE">58</validValue>
+      <validValue name="INVALID_SETTING">59</validValue>
+      <validValue name="INVALID_TIMEOUT">60</validValue>
+      <validValue name="STORAGE_LOW">61</validValue>
+      <validValue name="ALREADY_EXECUTED">62</validValue>
+      <validValue name="UNKNOWN_SESSION">63</validValue>
+      <validValue name="INVALID_ORDER_LIST">64</validValue>
+      <validValue name="QUOTE_SET_DISABLED">65</validValue>
+      <validValue name="QUOTE_CROSSED">66</validValue>
+      <validValue name="NOT_ALLOWED_IN_AUCTION">67</validValue>
+      <validValue name="INVALID_PRICING">68</validValue>
+      <validValue name="INVALID_MINIMUM_QUANTITY">69</validValue>
+      <validValue name="ORDER_ALREADY_TRADED">70</validValue>
+      <validValue name="PRICE_OFF_STEP">71</validValue>
+      <validValue name="QUANTITY_OFF_STEP">72</validValue>
+      <validValue name="WRONG_EXCHANGE_KIND">73</validValue>
+      <validValue name="UNFUNDED_REBATE">74</validValue>
+      <validValue name="DEADLINE_EXCEEDED">75</validValue>
+      <validValue name="INVALID_ORDER_FLAGS">76</validValue>
+      <validValue name="NOT_ALLOWED_ON_PERPETUAL">77</validValue>
+      <validValue name="INSUFFICIENT_MARGIN">78</validValue>
+      <validValue name="REDUCE_ONLY_REJECTED">79</validValue>
+      <validValue name="POSITION_ABOVE_BRACKET">80</validValue>
+      <validValue name="INVALID_LEVERAGE">81</validValue>
+      <validValue name="STALE_INDEX">82</validValue>
+      <validValue name="IN_LIQUIDATION">83</validValue>
+      <validValue name="POSITION_NOT_EMPTY">84</validValue>
+      <validValue name="NO_ISOLATED_POSITION">85</validValue>
+      <validValue name="INVALID_PRICE_TIME">86</validValue>
+      <validValue name="FUND_IN_DEFICIT">87</validValue>
+      <validValue name="TOO_MANY_POSITIONS">88</validValue>
+      <validValue name="INVALID_BRACKETS">89</validValue>
+      <validValue name="MARK_CLAMP_TOO_WIDE">90</validValue>
+      <validValue name="LOGGED_OUT">1000</validValue>
+      <validValue name="MALFORMED_FRAME">1001</validValue>
+      <validValue name="NOT_LOGGED_ON">1002</validValue>
+      <validValue name="LOGON_TIMEOUT">1003</validValue>
+      <validValue name="NOT_AUTHENTICATED">1004</validValue>
+      <validValue name="BAD_TIMESTAMP">1005</validValue>
+      <validValue name="SCOPE_MISSING">1006</validValue>
+      <validValue name="INVALID_FIELD">1007</validValue>
+      <validValue name="REPORTS_GONE">1008</validValue>
+      <validValue name="SESSION_MOVED">1009</validValue>
+      <validValue name="HEARTBEAT_MISSED">1010</validValue>
+      <validValue name="TOO_SLOW">1011</validValue>
+      <validValue name="GATEWAY_STOPS">1012</validValue>
+      <validValue name="BUSY">1013</validValue>
+      <validValue name="THROTTLED">1014</validValue>
+      <validValue name="NO_LEADER">1015</validValue>
+      <validValue name="NUMBER_TOO_LOW">1016</validValue>
+    </enum>
+    <enum name="CloseReason" encodingType="uint8" description="The values of the field reason of OrderClosed, which the error reference explains">
+      <validValue name="REQUESTED">1</validValue>
+      <validValue name="CANCEL_ALL">2</validValue>
+      <validValue name="REPLACED">3</validValue>
+      <validValue name="IMMEDIATE_OR_CANCEL">4</validValue>
+      <validValue name="NO_LIQUIDITY">5</validValue>
+      <validValue name="PRICE_RANGE">6</validValue>
+      <validValue name="FILL_OR_KILL">7</validValue>
+      <validValue name="EXPIRY_TIME">8</validValue>
+      <validValue name="SESSION_END">9</validValue>
+      <validValue name="SELF_TRADE_PREVENTION">10</validValue>
+      <validValue name="KILL_SWITCH">11</validValue>
+      <validValue name="DISCONNECT">12</validValue>
+      <validValue name="DEAD_MAN_TIMER">13</validValue>
+      <validValue name="PRICE_BAND">14</validValue>
+      <validValue name="AMENDED">15</validValue>
+      <validValue name="CAPACITY">16</validValue>
+      <validValue name="ORDER_LIST">17</validValue>
+      <validValue name="INSUFFICIENT_BALANCE">18</validValue>
+      <validValue name="PROTECTION">19</validValue>
+      <validValue name="MINIMUM_QUANTITY">20</validValue>
+      <validValue name="INSTRUMENT_CHANGED">21</validValue>
+      <validValue name="DELISTED">22</validValue>
+      <validValue name="REDUCE_ONLY">23</validValue>
+      <validValue name="INSUFFICIENT_MARGIN">24</validValue>
+      <validValue name="POSITION_LIMIT">25</validValue>
+      <validValue name="LIQUIDATION">26</validValue>
+      <validValue name="STALE_INDEX">27</validValue>
     </enum>
     <enum name="InstrumentState" encodingType="uint8">
       <validValue name="PRE_OPEN">1</validValue>
@@ -745,5 +867,9 @@
     <field name="openInterest" id="6" type="int64"/>
     <field name="instrumentId" id="7" type="int32"/>
     <field name="isStale" id="8" type="uint8"/>
+  </sbe:message>
+  <sbe:message name="Codes" id="199" description="Never sent. It makes a generator emit the enumerations of the fields code and reason, which stay numbers so that a program can read a code that is newer than itself" sinceVersion="6">
+    <field name="code" id="1" type="ResultCode"/>
+    <field name="reason" id="2" type="CloseReason"/>
   </sbe:message>
 </sbe:messageSchema>

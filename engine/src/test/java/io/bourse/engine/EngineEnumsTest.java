@@ -58,6 +58,16 @@ class EngineEnumsTest {
     }
 
     @Test
+    void shouldNameEveryCodeInTheSchemaOfClients() {
+        final Map<String, Integer> all = codes(RejectReason.values(), RejectReason::name, RejectReason::code);
+        all.put("OK", 0);
+        all.putAll(codes(io.bourse.trading.SessionCode.values(), Enum::name, io.bourse.trading.SessionCode::value));
+        assertEquals(all, codes(io.bourse.trading.ResultCode.values(), Enum::name, io.bourse.trading.ResultCode::value));
+        assertSameList(io.bourse.trading.CloseReason.values(), io.bourse.trading.CloseReason::value,
+            CloseReason.values(), CloseReason::code, CloseReason::of);
+    }
+
+    @Test
     void shouldKnowItsOwnRecordsAndPlaces() {
         assertLookup(RecordKind.values(), RecordKind::code, RecordKind::of);
         assertLookup(OrderLocation.values(), OrderLocation::code, OrderLocation::of);

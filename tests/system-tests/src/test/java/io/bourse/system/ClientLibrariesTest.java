@@ -176,7 +176,7 @@ final class ClientLibrariesTest {
         final String[] arguments = {"127.0.0.1:" + BINARY_PORT, bob.path("api_key").asText(), bob.path("api_secret").asText()};
         final List<String> option = List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED");
         final String output = exchange.run(project.command(option, arguments)).output();
-        assertTrue(output.contains("done with code 0"), output);
+        assertTrue(output.contains("done with code OK"), output);
         final String without = exchange.run(project.command(List.of(), arguments)).output();
         assertTrue(without.contains("start the JVM with " + String.join(" ", option)), without);
     }

@@ -8,6 +8,7 @@ import io.bourse.trading.BookChangeDecoder;
 import io.bourse.trading.BookCurrentDecoder;
 import io.bourse.trading.BookLevelDecoder;
 import io.bourse.trading.BookOrderDecoder;
+import io.bourse.trading.CloseReason;
 import io.bourse.trading.FillDecoder;
 import io.bourse.trading.FuturesWalletDecoder;
 import io.bourse.trading.InstrumentDecoder;
@@ -28,6 +29,7 @@ import io.bourse.trading.PublicTradeDecoder;
 import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
+import io.bourse.trading.ResultCode;
 
 /**
  * Receives the messages of {@link TradingClient#poll}. Override the methods that you need.
@@ -54,6 +56,11 @@ public interface TradingListener {
      * @param reason description of the reason
      */
     default void onDisconnected(final int code, final String reason) {
+        onDisconnected(ResultCode.get(code), reason);
+    }
+
+    /** The same with a typed code, which is {@code OK} if the gateway has sent none. Override one of the two. */
+    default void onDisconnected(final ResultCode code, final String reason) {
     }
 
     /** An order was accepted, report 110. */
@@ -85,6 +92,11 @@ public interface TradingListener {
 
     /** An order was cancelled or has expired, report 114. Not sent for filled orders. */
     default void onOrderClosed(final OrderClosedDecoder report) {
+        onOrderClosed(report, CloseReason.get(report.reason()));
+    }
+
+    /** The same with the typed reason of the report. Override one of the two. */
+    default void onOrderClosed(final OrderClosedDecoder report, final CloseReason reason) {
     }
 
     /** Self-trade prevention kept an order from trading with another one of the same owner, report 115. */
@@ -96,6 +108,11 @@ public interface TradingListener {
      * not affected.
      */
     default void onQuoteRejected(final QuoteRejectedDecoder report) {
+        onQuoteRejected(report, ResultCode.get(report.code()));
+    }
+
+    /** The same with the typed code of the report. Override one of the two. */
+    default void onQuoteRejected(final QuoteRejectedDecoder report, final ResultCode code) {
     }
 
     /**
@@ -105,6 +122,11 @@ public interface TradingListener {
      * @param isOwn whether the request belongs to this client's session; requests of other sessions may have the same numbers
      */
     default void onRequestDone(final RequestDoneDecoder report, final boolean isOwn) {
+        onRequestDone(report, ResultCode.get(report.code()), isOwn);
+    }
+
+    /** The same with the typed code of the report. Override one of the two. */
+    default void onRequestDone(final RequestDoneDecoder report, final ResultCode code, final boolean isOwn) {
     }
 
     /**
@@ -115,6 +137,11 @@ public interface TradingListener {
      * @param retryAfterMs time to wait before a new attempt; 0 if unknown
      */
     default void onRequestNotExecuted(final long request, final int code, final int retryAfterMs) {
+        onRequestNotExecuted(request, ResultCode.get(code), retryAfterMs);
+    }
+
+    /** The same with a typed code, which is {@code OK} if the request was lost with a connection. Override one of the two. */
+    default void onRequestNotExecuted(final long request, final ResultCode code, final int retryAfterMs) {
     }
 
     /** An open order, in answer to {@link Query#OPEN_ORDERS}. */
