@@ -243,12 +243,8 @@
       <dependency>
         <groupId>exchange.core2</groupId><artifactId>exchange-core</artifactId><version>${exchange-core.version}</version>
         <exclusions>
-          <!-- Needed by its full engine, not by its order book. Bourse supplies its own Agrona version. -->
-          <exclusion><groupId>com.lmax</groupId><artifactId>disruptor</artifactId></exclusion>
-          <exclusion><groupId>net.openhft</groupId><artifactId>affinity</artifactId></exclusion>
-          <exclusion><groupId>net.openhft</groupId><artifactId>chronicle-threads</artifactId></exclusion>
+          <!-- Bourse supplies its own Agrona version. -->
           <exclusion><groupId>org.agrona</groupId><artifactId>agrona</artifactId></exclusion>
-          <exclusion><groupId>org.lz4</groupId><artifactId>lz4-java</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>com.paritytrading.parity</groupId><artifactId>parity-match</artifactId><version>${parity-match.version}</version></dependency>
@@ -343,6 +339,7 @@
             <includeTestSourceDirectory>true</includeTestSourceDirectory>
             <sourceDirectories>
               <sourceDirectory>${project.basedir}/src/main/java</sourceDirectory>
+              <sourceDirectory>${project.basedir}/examples</sourceDirectory>
             </sourceDirectories>
             <violationSeverity>warning</violationSeverity>
             <failOnViolation>true</failOnViolation>

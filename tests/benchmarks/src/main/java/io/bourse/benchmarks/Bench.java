@@ -21,7 +21,7 @@ import java.util.Objects;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ClusterCommand.class, WorkloadCommand.class, GenerateCommand.class, GrowthCommand.class, CapacityCommand.class,
         HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, PerpetualsCommand.class, PausesCommand.class,
-        FailoverCommand.class, MakersCommand.class, LongCommandsCommand.class, HelpCommand.class})
+        FailoverCommand.class, MakersCommand.class, LongCommandsCommand.class, EmbeddedCommand.class, HelpCommand.class})
 public final class Bench implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;
@@ -43,7 +43,7 @@ public final class Bench implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: cluster, workload, generate, growth, "
-            + "capacity, history, websocket, wallet, perpetuals, pauses, failover or commands");
+            + "capacity, history, websocket, wallet, perpetuals, pauses, failover, makers, embedded or commands");
     }
 
     private static int report(final Exception failure, final CommandLine command) throws Exception {
