@@ -1,10 +1,16 @@
 package io.bourse.client;
 
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
  * The position of a consumer in the event stream: the newest event it has taken, with the data that identifies this event. A
  * reader uses them to detect that a member has another history.
  */
 public final class EventCheckpoint {
+    private static final Pattern CURSOR = Pattern.compile("-?[0-9]+([.][0-9]+){3}[.]-?[0-9]+");
+
     private long epoch;
     private long eventSequence;
     private long startPosition;
@@ -23,6 +29,28 @@ public final class EventCheckpoint {
         final long nextPosition,
         final int chainHash) {
         set(epoch, eventSequence, startPosition, nextPosition, chainHash);
+    }
+
+    /**
+     * Reads a cursor of the event feed: the five numbers of the constructor, joined by dots.
+     *
+     * @return empty if the text is no cursor
+     */
+    public static Optional<EventCheckpoint> ofCursor(final String cursor) {
+        if (!CURSOR.matcher(cursor).matches()) {
+            return Optional.empty();
+        }
+        try {
+            final long[] numbers = Stream.of(cursor.split("[.]")).mapToLong(Long::parseLong).toArray();
+            return Optional.of(new EventCheckpoint(numbers[0], numbers[1], numbers[2], numbers[3], (int) numbers[4]));
+        } catch (final NumberFormatException tooLarge) {
+            return Optional.empty();
+        }
+    }
+
+    /** Its text as a cursor of the event feed. */
+    public String cursor() {
+        return epoch + "." + eventSequence + "." + startPosition + "." + nextPosition + "." + Integer.toUnsignedString(chainHash);
     }
 
     /** Moves to another event. */

@@ -129,8 +129,13 @@ public final class EventStreamReader implements AutoCloseable {
     public static EventStreamReader impatient(
         final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final EventCheckpoint from,
         final EventHandler handler) {
-        return new EventStreamReader(
-            ArchiveEvents.source(aeron, endpoints, key), from, handler, DIVERGED_AFTER_NS, REMOVED_AFTER_NS_MIN);
+        return impatient(ArchiveEvents.source(aeron, endpoints, key), from, handler);
+    }
+
+    /** The same through any transport. */
+    public static EventStreamReader impatient(
+        final MemberEvents.Source members, final EventCheckpoint from, final EventHandler handler) {
+        return new EventStreamReader(members, from, handler, DIVERGED_AFTER_NS, REMOVED_AFTER_NS_MIN);
     }
 
     /**

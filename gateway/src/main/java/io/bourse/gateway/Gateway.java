@@ -23,6 +23,7 @@ import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.ClientSessions;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.catalogue.Freshness;
+import io.bourse.gateway.trading.feed.EventFeed;
 import io.bourse.gateway.trading.reports.AccountFeeds;
 import io.bourse.gateway.transport.http.ApiViewer;
 import io.bourse.gateway.transport.http.HttpServer;
@@ -273,12 +274,13 @@ public final class Gateway implements AutoCloseable {
         // It closes before the loops and the agent, which pass on the cancels of its connections.
         opened.push(() -> CloseHelper.close(clusterLoop));
         clients = open(new ClientSessions(cluster, backends.cluster(), loops, options.reportMemory()));
-        final Wiring wiring = new Wiring(
-            options, backends, cluster.requests(), catalogue, registry, users, workers, authenticator, clientIdLocks, clients);
+        final EventFeed feed = open(new EventFeed(backends.cluster(), cluster::leader, catalogue));
+        final Wiring wiring = new Wiring(options, backends, cluster.requests(), catalogue, registry, users, workers,
+            authenticator, clientIdLocks, clients, feed);
         final AccountFeeds feeds = new AccountFeeds(cluster.requests());
         final AccountEvents accountEvents = wiring.accountEvents(feeds);
         final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests(), clients.recordings(), feeds);
-        List.of(privateStreams, feeds, freshness).forEach(cluster::addEventListener);
+        List.of(privateStreams, feeds, freshness, feed).forEach(cluster::addEventListener);
         final KindOfExchange kind = open(new KindOfExchange(cluster.requests(), isDemo, backends.earlier(), onRefused));
         open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence, kind::kind))
             .start(cluster.requests()::isConnected);

@@ -14,6 +14,7 @@ import io.bourse.gateway.api.admin.BankStatementResource;
 import io.bourse.gateway.api.admin.BookingResource;
 import io.bourse.gateway.api.admin.CorrectionResource;
 import io.bourse.gateway.api.admin.CustodyResource;
+import io.bourse.gateway.api.admin.FeedResource;
 import io.bourse.gateway.api.admin.IndexResource;
 import io.bourse.gateway.api.admin.LimitResource;
 import io.bourse.gateway.api.admin.OverviewResource;
@@ -82,6 +83,7 @@ import io.bourse.gateway.trading.ClientSessions;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.catalogue.Freshness;
+import io.bourse.gateway.trading.feed.EventFeed;
 import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
@@ -142,12 +144,13 @@ public final class Wiring {
     private final SecurityResource security;
     private final StatusResource status;
     private final FundsResource funds;
+    private final EventFeed feed;
     private final boolean isDemo;
 
     Wiring(
         final GatewayOptions options, final Backends backends, final ClusterRequests cluster, final Catalogue catalogue,
         final Registry registry, final Users users, final Workers workers, final Authenticator authenticator,
-        final ClientIdLocks clientIdLocks, final ClientSessions clients) {
+        final ClientIdLocks clientIdLocks, final ClientSessions clients, final EventFeed feed) {
         this.clients = clients;
         this.options = options;
         this.cluster = cluster;
@@ -173,6 +176,7 @@ public final class Wiring {
         final IdempotentTransfers transfers = new IdempotentTransfers(cluster, history, overview);
         credentials = new PresentCredentials(registry, users, workers, loginDelays);
         security = new SecurityResource(users, workers, authenticator, audit, loginDelays, credentials, options.brand());
+        this.feed = feed;
         index = new IndexResource(cluster, futures, new AuditLog(registry));
         status = new StatusResource(cluster, catalogue, registry, users, marketData, storedOrders, freshness);
         funds = new FundsResource(cluster, catalogue, users, history, readYourWrites,
@@ -181,7 +185,8 @@ public final class Wiring {
 
     /** For the reference and for tests, which need the route tables but no cluster and no store. Any argument may be null. */
     public static Wiring withoutBackends(final Catalogue catalogue, final Workers workers, final Authenticator authenticator) {
-        return new Wiring(new GatewayOptions(), Backends.NONE, null, catalogue, null, null, workers, authenticator, null, null);
+        return new Wiring(
+            new GatewayOptions(), Backends.NONE, null, catalogue, null, null, workers, authenticator, null, null, null);
     }
 
     /** The routes of {@code /api/v1} on the public port. */
@@ -239,6 +244,7 @@ public final class Wiring {
 
     void onDrain() {
         status.onDrain();
+        feed.onDrain();
     }
 
     FixServer fixServer() {
@@ -297,6 +303,7 @@ public final class Wiring {
             new LimitResource(cluster).routes(),
             new AdminUserResource(cluster, registry, users, history, authenticator, security).routes(),
             new WalletCareResource(registry).routes(),
+            new FeedResource(feed).routes(),
             new AuditResource(overview, readYourWrites).routes()).flatMap(List::stream).toList();
     }
 

@@ -44,6 +44,10 @@ class ProtocolsTest {
     }
 
     @Nested
+    final class EventFeed extends EventFeedCases {
+    }
+
+    @Nested
     final class Makers extends MakerCases {
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Market data and reports after the members have removed their first events. */
 @Tag("slow")
@@ -51,6 +52,9 @@ class RetentionTest {
                 assertEquals("REPORTS_GONE", socket.awaitReply().at("/error/code").asText());
             }
             assertReportsOrdersWhoseEntryIsGone(exchange, gateway, maker);
+            final RestClient.Answer tooOld = exchange.newViewer().get("/api/v1/admin/events").refused(410);
+            assertEquals("CURSOR_TOO_OLD", tooOld.text("code"));
+            assertTrue(tooOld.text("reason").contains("bourse export database"), tooOld::toString);
             exchange.trade("BIN", "QUO", "6");
             final RestClient anybody = TestExchange.client(exchange.port());
             TestExchange.await(() -> "6".equals(anybody.get("/api/v1/tickers?symbol=BIN_QUO").text("lastPrice")));

@@ -32,14 +32,26 @@ final class RestOptions {
         return url;
     }
 
+    /** A client of each gateway that may be used: the named one, or all of an installation. */
+    List<RestClient> clients() throws IOException {
+        final List<String> urls = url == null ? defaultUrls() : List.of(url);
+        final RestClient client = client();
+        return urls.stream().map(client::at).toList();
+    }
+
     private static String defaultUrl() {
+        final List<String> urls = defaultUrls();
+        return urls.size() == 1 ? urls.getFirst()
+            : urls.stream().filter(each -> HealthCheck.of(each).status() != 0).findFirst().orElse(urls.getFirst());
+    }
+
+    private static List<String> defaultUrls() {
         final Path installed = Path.of(HostFile.DEFAULT);
         if (!Files.isReadable(installed)) {
-            return LOCAL;
+            return List.of(LOCAL);
         }
         try {
-            final List<String> urls = ConfigOption.operator(HostFile.read(installed)).gatewayUrls();
-            return urls.stream().filter(each -> HealthCheck.of(each).status() != 0).findFirst().orElse(urls.getFirst());
+            return ConfigOption.operator(HostFile.read(installed)).gatewayUrls();
         } catch (final IllegalArgumentException e) {
             throw new StartupException(e.getMessage(), e);
         }

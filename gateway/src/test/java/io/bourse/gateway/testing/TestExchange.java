@@ -6,6 +6,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.gateway.Gateway;
 import io.bourse.gateway.GatewayOptions;
+import io.bourse.gateway.business.users.Operators;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.marketdata.MarketData;
@@ -96,6 +97,16 @@ public final class TestExchange implements AutoCloseable {
     }
 
     /** A client of a new operator. */
+    public RestClient newViewer() {
+        final String name = "viewer" + System.nanoTime();
+        final Users.NewKey key = withUsers(users -> {
+            users.operators().add(name, Users.Role.VIEWER, "a password that is never used");
+            return users.apiKeys().createKey(Operators.userId(name), new Users.KeyTerms(name, Users.Role.VIEWER.scopes(), null),
+                null);
+        });
+        return client(port()).signedBy(key.apiKey(), key.apiSecret());
+    }
+
     public RestClient newOperator(final int port) {
         return withUsers(users -> {
             final UUID userId = UUID.randomUUID();

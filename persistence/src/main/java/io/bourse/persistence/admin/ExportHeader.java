@@ -25,8 +25,9 @@ import java.util.zip.ZipInputStream;
  * @param eventSequence newest event in the tables
  * @param eventPosition position of that event in the stream, at which persistence resumes
  * @param time          the export contains nothing later
+ * @param cursor        the place of that event in the event feed; empty in the export of an earlier release
  */
-public record ExportHeader(String origin, String revision, long eventSequence, long eventPosition, Instant time) {
+public record ExportHeader(String origin, String revision, long eventSequence, long eventPosition, Instant time, String cursor) {
     static final String ENTRY = "header.txt";
 
     /** Reads the header of an export. Empty if there is no such file, or if an older version wrote it. */
@@ -60,7 +61,8 @@ public record ExportHeader(String origin, String revision, long eventSequence, l
 
     private static ExportHeader decode(final byte[] encoded) {
         final String[] lines = new String(encoded, StandardCharsets.UTF_8).split("\n");
-        return new ExportHeader(lines[0], lines[1], Long.parseLong(lines[2]), Long.parseLong(lines[3]), Instant.parse(lines[4]));
+        return new ExportHeader(lines[0], lines[1], Long.parseLong(lines[2]), Long.parseLong(lines[3]), Instant.parse(lines[4]),
+            lines.length > 5 ? lines[5] : "");
     }
 
     static ExportHeader of(final Statement statement) throws SQLException {
@@ -71,10 +73,12 @@ public record ExportHeader(String origin, String revision, long eventSequence, l
             select (select extract(epoch from min(installed_on)) from flyway_schema_history),
                 concat_ws('-', (select count(*) from flyway_schema_history), (select count(*) from imported_klines),
                     (select count(*) from months where is_archived) + %s, pg_relation_filenode('assets')),
-                event_sequence, start_position
+                event_sequence, start_position,
+                concat_ws('.', epoch, event_sequence, start_position, next_position, chain_hash)
             from consumer_checkpoint""".formatted(hasDays ? "(select count(*) from archived_days)" : "0"))) {
             row.next();
-            return new ExportHeader(row.getString(1), row.getString(2), row.getLong(3), row.getLong(4), Instant.now());
+            return new ExportHeader(row.getString(1), row.getString(2), row.getLong(3), row.getLong(4), Instant.now(),
+                row.getString(5));
         }
     }
 
@@ -85,7 +89,7 @@ public record ExportHeader(String origin, String revision, long eventSequence, l
     }
 
     byte[] encode() {
-        return (origin + "\n" + revision + "\n" + eventSequence + "\n" + eventPosition + "\n" + time + "\n")
+        return (origin + "\n" + revision + "\n" + eventSequence + "\n" + eventPosition + "\n" + time + "\n" + cursor + "\n")
             .getBytes(StandardCharsets.UTF_8);
     }
 }

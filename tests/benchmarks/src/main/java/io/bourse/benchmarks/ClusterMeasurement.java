@@ -2,12 +2,15 @@ package io.bourse.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
+import io.bourse.client.rest.EventFeedClient;
+import io.bourse.client.rest.RestClient;
 import io.bourse.tools.load.ExchangeAddress;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadResult;
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -155,6 +158,8 @@ final class ClusterMeasurement {
     /** Sends at the highest rate while both consumers are stopped, and then lets each catch up alone. */
     void backlog() throws IOException {
         settle();
+        final RestClient operator = processes.operator();
+        final RestClient.Answer feedEnd = operator.get("/api/v1/admin/events?cursor=now");
         final LoadResult made;
         processes.signal("persistence", "STOP");
         processes.signal("market-data", "STOP");
@@ -170,6 +175,29 @@ final class ClusterMeasurement {
         }
         figures.put(Figure.BACKLOG_RATIO,
             Math.min(figures.get(Figure.MARKET_DATA_RATE), figures.get(Figure.PERSISTENCE_RATE)) / made.rate());
+        // An earlier release has no feed.
+        if (feedEnd.isOk()) {
+            readFeed(new EventFeedClient(List.of(operator), List.of(), Duration.ofNanos(CATCH_UP_TIMEOUT_NS)),
+                feedEnd.text("cursor"), made);
+        }
+    }
+
+    /** Reads and parses all events of the backlog. */
+    private void readFeed(final EventFeedClient feed, final String cursor, final LoadResult made) throws IOException {
+        settle();
+        final long startNs = System.nanoTime();
+        EventFeedClient.Page page = new EventFeedClient.Page(List.of(), cursor, false);
+        while (!page.isCurrent()) {
+            load.keepAlive();
+            try {
+                page = feed.read(page.cursor(), Duration.ZERO);
+            } catch (final InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                throw new BenchException("the benchmark was interrupted");
+            }
+        }
+        figures.put(Figure.FEED_RATE, made.answered() * 1e9 / (System.nanoTime() - startNs));
+        figures.put(Figure.FEED_RATIO, figures.get(Figure.FEED_RATE) / figures.get(Figure.STORED_RATE));
     }
 
     /** The first quarter is not timed, because a consumer that was stopped has to connect again. */

@@ -75,6 +75,12 @@ final class ClusterProcesses implements AutoCloseable {
         return new ClusterEndpoints(Collections.nCopies(subject.memberCount(), HOST), port(PORT_BASE));
     }
 
+    RestClient operator() throws IOException {
+        final JsonNode key = RestClient.JSON.readTree(data().resolve("demo-credentials.json").toFile()).path("operator");
+        return RestClient.signed("http://" + HOST + ":" + port(HTTP_PORT), "", key.path("api_key").asText(),
+            key.path("api_secret").asText());
+    }
+
     JsonNode health() {
         return RestClient.anonymous("http://" + HOST + ":" + port(HTTP_PORT)).get("/api/v1/health").json();
     }

@@ -20,6 +20,8 @@ enum Figure {
     PERSISTENCE_RATE("  persistence stores it at", "persistencePerSecond", false),
     PERSISTENCE_IDLE("    cores idle, %", "persistenceIdlePercent", false),
     BACKLOG_RATIO("  the slower one, to its making", "consumersToBacklog", false),
+    FEED_RATE("  the event feed is read at", "feedPerSecond", false),
+    FEED_RATIO("    to the stored rate", "feedToStored", false),
     P50("at 1,000/s: p50 us", "p50Us", true),
     P99("at 1,000/s: p99 us", "p99Us", true),
     WINDOW_P99("  in the median window", "medianWindowP99Us", true),

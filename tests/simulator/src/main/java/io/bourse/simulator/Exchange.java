@@ -69,6 +69,7 @@ public final class Exchange {
     final MarketStore markets;
     final List<GatewayProcess> gateways;
     PerpetualOperator perpetual;
+    Users.NewKey viewerKey;
     private final Host operatorHost;
     private final Path masterKeyFile;
     private final Faults ownFaults;
@@ -114,9 +115,17 @@ public final class Exchange {
         final CompletableFuture<List<Customer>> customers = new CompletableFuture<>();
         open(() -> {
             defineMarkets();
+            viewerKey = newViewerKey();
             customers.complete(Stream.generate(this::newCustomer).limit(customerCount).toList());
         });
         return customers;
+    }
+
+    /** Creates an operator's key that can only read. */
+    private Users.NewKey newViewerKey() {
+        final UUID userId = JdkCalls.randomUUID();
+        users.create(userId, null, null, Users.Role.VIEWER);
+        return users.apiKeys().createKey(userId, new Users.KeyTerms("viewer", Users.Role.VIEWER.scopes(), null), null);
     }
 
     /** Whether the operator has started the gateways. */

@@ -3,6 +3,7 @@ package io.bourse.simulator;
 import io.bourse.schema.InstrumentState;
 import io.bourse.simulator.client.BinaryClient;
 import io.bourse.simulator.client.Customer;
+import io.bourse.simulator.client.FeedClient;
 import io.bourse.simulator.client.FixClient;
 import io.bourse.simulator.client.FuturesClient;
 import io.bourse.simulator.client.HealthProbe;
@@ -53,6 +54,7 @@ final class Simulation {
     private List<ModelClient> clients = List.of();
     private List<Long> accountIds = List.of();
     private HealthProbe probe;
+    private FeedClient feed;
     private int faultCount;
     private long longestRecoveryNs;
 
@@ -101,9 +103,11 @@ final class Simulation {
             new FuturesClient("fapi", customers.next(), world));
         clients.forEach(ModelClient::watchRequests);
         probe = new HealthProbe(world);
+        feed = new FeedClient(world, exchange.viewerKey.apiKey(), exchange.viewerKey.apiSecret());
         calm.disturb();
         runVeteran(customers.next(), customers.next());
         clients.forEach(ModelClient::start);
+        feed.start();
         recover();
         calm.restore();
     }
@@ -221,8 +225,12 @@ final class Simulation {
     private void recover() {
         final String limit = TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS_MAX) + " s after the last fault, ";
         probe.ask();
-        scheduler.runUntil(() -> probe.sickPort().isEmpty() && clients.stream().allMatch(client -> client.difference().isEmpty()),
-            RECOVERY_NS_MAX, () -> {
+        final int feedCount = exchange.truth.feed().size();
+        scheduler.runUntil(() -> probe.sickPort().isEmpty() && feed.hasHandled(feedCount) &&
+            clients.stream().allMatch(client -> client.difference().isEmpty()), RECOVERY_NS_MAX, () -> {
+                if (!feed.hasHandled(feedCount)) {
+                    scheduler.trace().violation("feed", limit + "the reader of the feed lacks events.");
+                }
                 probe.sickPort().ifPresent(port -> scheduler.trace().violation("", limit + "the gateway at " + port + "."));
                 clients.forEach(client -> client.difference().ifPresent(difference -> scheduler.trace().violation(
                     difference.subject().isEmpty() ? client.host().name() : difference.subject(),

@@ -40,6 +40,10 @@ final class PlantedFaultsTest {
     enum Defect {
         LATE_REQUEST_IS_EXECUTED(PROTOCOLS, "after its deadline|was executed twice|was executed, although",
             new Change("engine/Engine", "Math.max(cycle.timestampNs, header.timestampNs) > deadlineNs", "false")),
+        FEED_IGNORES_THE_CURSOR_OF_AN_EVENT(PROTOCOLS, "The feed has .* in place of",
+            new Change("gateway/trading/feed/FeedReaders", " && it.cursor.equals(cursor)", "")),
+        FEED_NEVER_FREES_A_READER(PROTOCOLS, "the reader of the feed lacks events",
+            new Change("gateway/trading/feed/FeedReaders", "busy.remove(owner);\n        idle.add(", "idle.add(")),
         FIX_RESET_LOSES_REQUESTS(PROTOCOLS, "client fix-. has (had neither a response|no response to request)",
             new Change("gateway/api/fix/FixSession", "numbering++;", "")),
         FIX_REPORT_WAITS_FOR_POSTGRES(PROTOCOLS, "client fix-. has waited .* for report",

@@ -239,7 +239,8 @@ final class ArchitectureTest {
     @Test
     void shouldParseTheOrdersOfEveryProtocolIntoOneType() {
         check(noClasses().that().resideInAnyPackage(gateway("trading", "api.fix", "api.binary")).should()
-            .dependOnClassesThat().belongToAnyOf(Parameters.class, HttpErrors.class).because("the fields and statuses of REST are its own"));
+            .dependOnClassesThat().belongToAnyOf(Parameters.class, HttpErrors.class)
+            .because("the fields and statuses of REST are its own"));
         check(noClasses().that().resideInAPackage(GATEWAY).and().doNotBelongToAnyOf(OrderForm.class).should()
             .callConstructorWhere(DescribedPredicate.describe("an order is created",
                 call -> call.getTargetOwner().isEquivalentTo(OrderForm.class))));

@@ -8,6 +8,7 @@ import io.bourse.deploy.servers.Stores;
 import io.bourse.persistence.admin.ArchivedRows;
 import io.bourse.persistence.admin.DatabaseExport;
 import io.bourse.persistence.admin.Export;
+import io.bourse.persistence.admin.ExportHeader;
 import io.bourse.persistence.database.Postgres;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,7 +105,9 @@ public final class ExportCommand implements Callable<Integer> {
 
     private String write(final Postgres postgres, final Export.Selection selection) throws IOException, SQLException {
         if (kind == Kind.DATABASE) {
-            return String.format(Locale.ROOT, "all tables at event %,d", DatabaseExport.write(postgres, file).eventSequence());
+            final ExportHeader header = DatabaseExport.write(postgres, file);
+            return String.format(Locale.ROOT, "all tables at event %,d; the event feed continues with the cursor %s",
+                header.eventSequence(), header.cursor());
         }
         final long rowCount = writeRows(postgres, selection);
         final ArchivedRows archived = ArchivedRows.of(postgres, selection);

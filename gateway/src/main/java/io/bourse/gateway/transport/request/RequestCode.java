@@ -6,6 +6,7 @@ import static io.bourse.gateway.transport.request.WireCodes.http;
 public enum RequestCode implements ErrorCode {
     ALREADY_SUBSCRIBED(http(400).binance(-2035)),
     ARCHIVED(http(409)),
+    BAD_CURSOR(http(400)),
     BAD_DATA(http(400)),
     BAD_ENCODING(http(400).binance(-1100)),
     BAD_FORWARDED_FOR(http(400)),
@@ -24,6 +25,8 @@ public enum RequestCode implements ErrorCode {
     BAD_UPGRADE(http(400)),
     BAD_WINDOW(http(400).binance(-1131)),
     BODY_TOO_LARGE(http(413)),
+    CURSOR_TOO_OLD(http(410)),
+    CURSOR_UNKNOWN(http(409)),
     DUPLICATE_FIELD(http(400).binance(-1101)),
     DUPLICATE_HEADER(http(400)),
     EMPTY_FIELD(http(400).binance(-1100)),

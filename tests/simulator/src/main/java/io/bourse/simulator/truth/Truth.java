@@ -1,10 +1,12 @@
 package io.bourse.simulator.truth;
 
 import io.bourse.client.OrderTypes;
+import io.bourse.schema.AccountCreatedDecoder;
 import io.bourse.schema.BalanceChangedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
 import io.bourse.schema.CloseReason;
 import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.DepositAppliedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
@@ -21,6 +23,9 @@ import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
+import io.bourse.schema.TransferAppliedDecoder;
+import io.bourse.schema.WithdrawalFinishedDecoder;
+import io.bourse.schema.WithdrawalRequestedDecoder;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
@@ -50,6 +55,7 @@ public final class Truth {
     private final Map<Integer, Book> books = new HashMap<>();
     /** For each market, the hash of its book after each update. */
     private final Map<Integer, List<Long>> bookHashes = new HashMap<>();
+    private final List<String> feed = new ArrayList<>();
     private final Scheduler scheduler;
     private final Attempts attempts;
     private int perpetualId;
@@ -127,6 +133,7 @@ public final class Truth {
     public void onEvent(final DirectBuffer event) {
         eventSequence = EventFrame.eventSequence(event, 0);
         timeNs = EventFrame.timestampNs(event, 0);
+        feedType(event).ifPresent(type -> feed.add(type + " " + eventSequence));
         switch (EventFrame.templateId(event, 0)) {
             case OrderAcceptedDecoder.TEMPLATE_ID -> onAccepted(new OrderAcceptedDecoder().wrapAndApplyHeader(event, 0, header));
             case TradeDecoder.TEMPLATE_ID -> onTrade(new TradeDecoder().wrapAndApplyHeader(event, 0, header));
@@ -171,6 +178,28 @@ public final class Truth {
                 // The other events change nothing that the model clients are told.
             }
         }
+    }
+
+    /** The type and the sequence of each event that the event feed must have. */
+    public List<String> feed() {
+        return feed;
+    }
+
+    private Optional<String> feedType(final DirectBuffer event) {
+        return Optional.ofNullable(switch (EventFrame.templateId(event, 0)) {
+            case AccountCreatedDecoder.TEMPLATE_ID -> "ACCOUNT";
+            case OrderAcceptedDecoder.TEMPLATE_ID, OrderAmendedDecoder.TEMPLATE_ID, OrderTriggeredDecoder.TEMPLATE_ID,
+                OrderCancelledDecoder.TEMPLATE_ID -> "ORDER";
+            case OrderExpiredDecoder.TEMPLATE_ID ->
+                OffBookFill.isIn(new OrderExpiredDecoder().wrapAndApplyHeader(event, 0, header)) ? "FILL" : "ORDER";
+            case TradeDecoder.TEMPLATE_ID -> "TRADE";
+            case PreventedMatchDecoder.TEMPLATE_ID -> "PREVENTED_MATCH";
+            case BalanceChangedDecoder.TEMPLATE_ID -> "LEDGER";
+            case DepositAppliedDecoder.TEMPLATE_ID, WithdrawalRequestedDecoder.TEMPLATE_ID, WithdrawalFinishedDecoder.TEMPLATE_ID,
+                TransferAppliedDecoder.TEMPLATE_ID -> "PAYMENT";
+            case PositionChangedDecoder.TEMPLATE_ID -> "POSITION";
+            default -> null;
+        });
     }
 
     /** The lots by which a report changes the position in the perpetual. */

@@ -1,0 +1,82 @@
+package io.bourse.gateway.trading.feed;
+
+import io.bourse.client.EventCheckpoint;
+import io.bourse.client.EventHandler;
+import io.bourse.client.EventStreamReader;
+import io.bourse.client.MemberEvents;
+import io.bourse.gateway.trading.catalogue.Catalogue;
+import org.agrona.DirectBuffer;
+
+import java.util.List;
+import java.util.Set;
+
+/** A replay of a member's events that stays open from one page to the next. One thread at a time uses it. */
+final class FeedReader implements EventHandler, AutoCloseable {
+    private static final int POLL_LIMIT = 1_024;
+    /** Bytes before the end of the stream at which a reader of new events finds its cursor. */
+    private static final long LAST_PACKET = 1;
+
+    private final EventStreamReader reader;
+    private final FeedAdapter adapter;
+    private final boolean beginsNow;
+    private Set<FeedEvent.Type> types;
+    private List<FeedEvent> events;
+
+    /** @param from null to begin with the next new event */
+    FeedReader(final MemberEvents.Source members, final Catalogue catalogue, final EventCheckpoint from) {
+        adapter = new FeedAdapter(catalogue);
+        beginsNow = from == null;
+        reader = beginsNow ? EventStreamReader.fromRecent(members, LAST_PACKET, this) :
+            EventStreamReader.impatient(members, from, this);
+    }
+
+    void avoidLeader(final int leaderId) {
+        reader.avoidLeader(leaderId);
+    }
+
+    /** Adds events to a page without blocking. Returns how many recorded events it has passed. */
+    int poll(final EventFeed.Query query, final List<FeedEvent> page, final int leaderId) {
+        types = query.types();
+        events = page;
+        reader.onLeader(leaderId, false);
+        try {
+            return reader.poll(Math.min(POLL_LIMIT, query.limit() - page.size()));
+        } finally {
+            events = null;
+        }
+    }
+
+    @Override
+    public void onEvent(final DirectBuffer buffer, final int offset, final int length, final EventCheckpoint checkpoint) {
+        if (beginsNow && reader.isPast()) {
+            return;
+        }
+        final FeedEvent.Type type = adapter.type(buffer, offset);
+        if (type != null && types.contains(type)) {
+            events.add(adapter.convert(type, buffer, offset, checkpoint));
+        }
+    }
+
+    /** Whether it knows its place in the stream, so that its cursor can be returned. */
+    boolean hasPlace() {
+        return !beginsNow || reader.hasReadPast() && !reader.checkpoint().isBeginning();
+    }
+
+    boolean isFollowing() {
+        return reader.isFollowing();
+    }
+
+    /** Whether it has all events of its member, and the one with this sequence. */
+    boolean isCurrent(final long eventSequence) {
+        return reader.isCurrent() && reader.checkpoint().eventSequence() >= eventSequence;
+    }
+
+    String cursor() {
+        return reader.checkpoint().cursor();
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+    }
+}
