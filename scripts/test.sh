@@ -71,6 +71,7 @@ run_test() {
   if [ -n "$(built 'figures.txt')" ]; then
     echo
     echo "counted and measured on the way:"
+    # shellcheck disable=SC2016 # The dollar sign belongs to awk.
     built figures.txt | xargs awk '!seen[$0]++ { print "  " substr($0, 1, 158) }'
   fi
   if [ -n "$(built 'surefire-reports/TEST-*.xml')" ]; then
