@@ -35,7 +35,7 @@ final class EqualBookings {
 
     /** What an entry and a booking must share to be the same, with the strongest evidence first. */
     private enum Clue {
-        ID_AND_ALL, ID, ALL, CUSTOMER_AND_PAYER, CUSTOMER, PAYER_AND_TEXT, PAYER, TEXT;
+        ID_AND_ALL, ID, ALL, CUSTOMER_AND_TEXT, CUSTOMER_AND_PAYER, CUSTOMER, PAYER_AND_TEXT, PAYER, TEXT;
 
         /** Returns null if the evidence lacks this clue. */
         private Object of(final Evidence it, final UUID customerId) {
@@ -43,6 +43,7 @@ final class EqualBookings {
                 case ID_AND_ALL -> it.bankId() == null ? null : List.of(id(it), ALL.of(it, customerId));
                 case ID -> id(it);
                 case ALL -> Arrays.asList(it.namedId(), it.payerHash(), it.text(), it.balance());
+                case CUSTOMER_AND_TEXT -> customerId == null ? null : List.of(customerId, BankWords.plain(it.text()));
                 case CUSTOMER_AND_PAYER -> customerId == null ? null : List.of(customerId, it.payerHash());
                 case CUSTOMER -> customerId;
                 case PAYER_AND_TEXT -> List.of(it.payerHash(), BankWords.plain(it.text()));
