@@ -190,6 +190,10 @@ function problemText() {
 async function send(event) {
   event.preventDefault();
   if (state.user) {
+    const hasAsked = isPerpetual(state.market.symbol) && state.futures?.asksForMargin();
+    if (hasAsked) {
+      return;
+    }
     await submit();
     const { problem } = state;
     if (problem?.field) {

@@ -119,11 +119,19 @@ const paymentState = (/** @type {string} */ name) => /** @type {Row} */ (t.payme
 const cancel = (row) => ask(t.cancelWithdrawal, html`<p>${coins(row.quantity, row.asset)}</p>`,
   () => own.delete(`user/withdrawals/${row.withdrawal_id}`));
 
+/** @param {Row} row */
+function transferType(row) {
+  if (row.is_of_margin) {
+    return row.transfer_type === 'TRANSFER_OUT' ? t.toFutures : t.toSpot;
+  }
+  return /** @type {Row} */ (t.transferTypes)[row.transfer_type];
+}
+
 /** @param {Row[]} transfers @param {Row[]} payouts */
 function history(transfers, payouts) {
   const payout = (/** @type {Row} */ row) => payouts.find((each) => each.withdrawal_id === row.withdrawal_id);
   return card(t.transfers, rows({ rows: transfers, key: (row) => row.transfer_id, empty: t.noTransfers, columns: [
-    [t.time, (row) => moment(row.timestamp)], [t.type, (row) => /** @type {Row} */ (t.transferTypes)[row.transfer_type]],
+    [t.time, (row) => moment(row.timestamp)], [t.type, transferType],
     [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
     [t.status, (row) => [paymentState(payout(row)?.withdrawal_status ?? row.transfer_status), payout(row)?.reason].filter(Boolean).join(': ')],
     [t.toAddress, (row) => code(payout(row)?.address)], [t.transaction, (row) => code(payout(row)?.transaction_id)],

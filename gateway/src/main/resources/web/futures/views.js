@@ -120,3 +120,13 @@ export function chartLevels() {
   return [{ title: t.entryPrice, price: Number(position.entry_price), colour: 'accent' },
     { title: t.liquidationPrice, price: Number(position.liquidation_price), colour: 'second' }].filter((level) => level.price > 0);
 }
+
+/** A first order would be rejected without margin, so the page asks for that instead. Returns whether it has asked. */
+export function asksForMargin() {
+  const { quote } = state.market;
+  const isNew = !walletOf(quote) && !state.ticket.reduceOnly;
+  if (isNew) {
+    askTransfer(quote);
+  }
+  return isNew;
+}

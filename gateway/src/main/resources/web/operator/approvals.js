@@ -24,7 +24,19 @@ async function readProposals() {
   for (const id of [...unknown].slice(0, NAMES_PER_REFRESH)) {
     userNames.set(id, await get(`/overview/users/${encodeURIComponent(id)}`).then(nameOf, () => id));
   }
-  return rows.map((row) => ({ ...row, ...requestInWords(row.proposed_request, userNames) }));
+  const present = rows.length ? await readPresentValues() : undefined;
+  return rows.map((row) => ({ ...row, ...requestInWords(row.proposed_request, userNames, present) }));
+}
+
+/** The settings that a proposal can change, by the beginning of its path. @returns {Promise<Map<string, Row>>} */
+async function readPresentValues() {
+  const [markets, { perpetuals }, limits, banks, levels] = await Promise.all([get('markets', { with_perpetuals: true }),
+    get('admin/perpetuals'), get('admin/withdrawal-limits'), get('admin/banks'), get('levels')]);
+  const ofAsset = (/** @type {Row} */ { asset }) => [`assets/${asset}`,
+    Object.assign({}, ...[...limits, ...banks].filter((each) => each.asset === asset))];
+  return new Map([...markets.map((/** @type {Row} */ row) => [`markets/${row.symbol}`, row]),
+    ...perpetuals.map((/** @type {Row} */ row) => [`perpetuals/${row.symbol}`, { ...row, ...row.terms }]),
+    ...[...limits, ...banks].map(ofAsset), ...levels.map((/** @type {Row} */ row) => [`levels/${row.level}`, row])]);
 }
 
 /** The actions for a proposal. An operator agrees by sending its request again. */

@@ -74,13 +74,24 @@ function valueInWords(name, value, route, subject) {
   return ['state', 'direction', 'outcome'].includes(name) ? inWords(value) : value;
 }
 
-/** @type {(request: string, userNames: Map<string, string>) => {sentence: string, lines: [string, unknown][]}} */
-export function requestInWords(request, userNames) {
+/** @typedef {Record<string, unknown>} Values */
+
+/** @type {(request: string, userNames: Map<string, string>, present?: Map<string, Values>) => {sentence: string, lines: [string, unknown][]}} */
+export function requestInWords(request, userNames, present = new Map()) {
   const { method, place, route, subject, fields } = parseRequest(request);
   const label = (/** @type {string} */ name) => translated(name[0].toUpperCase() + name.slice(1).replace(/_(ppm|bps)$/, '').replaceAll('_', ' '));
   const isUnblocking = route === 'POST users/*/block' && fields.some(([name, value]) => name === 'blocked' && value === 'false');
+  // The fees of a market are those of the default tier.
+  const isOtherTier = fields.some(([name, value]) => name === 'fee_tier' && value !== '0');
+  const before = isOtherTier ? {} : present.get(place.split('/', 2).join('/')) ?? {};
+  /** @type {(name: string, value: string) => unknown} */
+  const change = (name, value) => {
+    const words = valueInWords(name, value, route, subject);
+    const old = before[name] ?? value;
+    return String(old) === value ? words : say`${words} (now ${valueInWords(name, String(old), route, subject)})`;
+  };
   const about = userNames.get(subject) ?? subject;
   return { sentence: isUnblocking ? say`Unblock ${about}` : SENTENCES.get(route)?.(about) ?? `${method} ${place}`,
     lines: fields.map(([name, value]) =>
-      (USER_FIELDS.includes(name) ? [say`User`, userNames.get(value) ?? value] : [label(name), valueInWords(name, value, route, subject)])) };
+      (USER_FIELDS.includes(name) ? [say`User`, userNames.get(value) ?? value] : [label(name), change(name, value)])) };
 }

@@ -420,6 +420,7 @@ export const TEXTS = {
   'Next page': ['Nächste Seite', '下一页'],
   'Read a statement': ['Kontoauszug einlesen', '读取对账单'],
   'Remove a statement': ['Kontoauszug entfernen', '移除对账单'],
+  '{0} (now {1})': ['{0} (bisher {1})', '{0}（当前为 {1}）'],
   'First day': ['Erster Tag', '起始日期'],
   'Last day': ['Letzter Tag', '结束日期'],
   'Bookings removed: {0}. Kept: {1}.': ['Entfernte Buchungen: {0}. Behalten: {1}.', '已移除 {0} 笔，保留 {1} 笔。'],

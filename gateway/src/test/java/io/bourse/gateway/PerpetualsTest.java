@@ -1,6 +1,9 @@
 package io.bourse.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import io.bourse.client.rest.EventFeedClient;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.trading.Query;
 import io.bourse.engine.OrderFlags;
@@ -12,6 +15,7 @@ import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.persistence.query.Consistency;
+import io.bourse.testing.FreePorts;
 import io.bourse.trading.BookBeginDecoder;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.BookOrderDecoder;
@@ -38,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -48,6 +53,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -466,6 +472,51 @@ final class PerpetualsTest {
     }
 
     @Test
+    void shouldMailAMarginCallAndALiquidation() throws Exception {
+        final GreenMail server = new GreenMail(new ServerSetup(FreePorts.tcp(), "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+        server.start();
+        try (Gateway mailing = exchange.launchGateway(3, "--mail-url", "smtp://127.0.0.1:" + server.getSmtp().getPort(),
+            "--mail-from", "mail@example.org")) {
+            final RestClient session = exchange.session().at("http://127.0.0.1:" + mailing.port());
+            TestExchange.await(() -> session.get("/api/v1/ready").isOk());
+            ok(session.post("/api/v1/user/mail", Map.of("mail_address", "ada@example.org", "password", "correct horse")));
+            assertTrue(server.waitForIncomingEmail(30_000, 1));
+            final String code = Pattern.compile("(?m)^\\S{37,}").matcher(server.getReceivedMessages()[0].getContent().toString())
+                .results().findFirst().orElseThrow().group();
+            ok(session.post("/api/v1/user/mail/confirm", Map.of("mail_code", code)));
+            ok(post(session, "futures/transfer?asset=Q&amount=1000&idempotency_key=1"));
+            ok(order(session, "side=BUY&price=1000&quantity=10"));
+            ok(order(maker, "side=BUY&price=940&quantity=10&reduce_only=true"));
+
+            moveIndex(950);
+            TestExchange.await(() -> hasMail(server, "Your position in " + market + " is close to liquidation"));
+            moveIndex(940);
+            TestExchange.await(() -> hasMail(server, "closed all or a part of your position in " + market));
+        } finally {
+            server.stop();
+        }
+    }
+
+    /** The fills outside the book of this market, each with the cause of its order. */
+    private List<String> fillsInFeed() throws InterruptedException {
+        final List<JsonNode> events = new EventFeedClient(List.of(exchange.newViewer()), List.of("order", "fill"),
+            Duration.ofSeconds(30)).read(null, Duration.ZERO).events();
+        final Map<JsonNode, String> causes = events.stream().filter(it -> it.has("forced_by"))
+            .collect(Collectors.toMap(it -> it.get("order_id"), it -> it.get("forced_by").asText()));
+        return events.stream().filter(it -> values(it, "event_type", "market").equals("FILL " + market))
+            .map(it -> causes.get(it.get("order_id")) + " " + values(it, "side", "quantity", "price")).toList();
+    }
+
+    private static boolean hasMail(final GreenMail server, final String text) throws Exception {
+        for (final var letter : server.getReceivedMessages()) {
+            if (letter.getContent().toString().replaceAll("\\s+", " ").contains(text)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Test
     void shouldHandALiquidationToABackstopMaker() throws Exception {
         final RestClient backstop = exchange.trader("Q");
         final String offer = "futures/backstop?market=" + market;
@@ -480,6 +531,7 @@ final class PerpetualsTest {
 
         moveIndex(940);
 
+        assertEquals(List.of("TAKEOVER SELL 10 938", "BACKSTOP BUY 10 938"), fillsInFeed());
         assertEquals("10 938", values(get(backstop, "futures/ledger?cause=INSURANCE"), "quantity_change", "price"));
         assertEquals("-10", values(get(maker, "futures/account"), "position_quantity"));
         ok(post(backstop, offer + "&backstop_notional=0"));

@@ -44,8 +44,9 @@ public final class TransferHistory {
      * An entry in the list of an account's deposits, withdrawals and transfers.
      *
      * @param transferId sequence number of the event that began it, plus the ids that the last restore before it skipped
+     * @param isOfMargin whether the other side is the account of the futures wallets
      */
-    public record TransferEntry(long transferId, String kind, String status, TransferRow transfer) {
+    public record TransferEntry(long transferId, String kind, String status, TransferRow transfer, boolean isOfMargin) {
     }
 
     TransferHistory(final DSLContext dsl) {
@@ -69,12 +70,17 @@ public final class TransferHistory {
         final Map<UUID, Long> corrections = dsl.selectFrom(CORRECTIONS)
             .where(CORRECTIONS.IDEMPOTENCY_ID.in(rows.getValues(TRANSFERS.IDEMPOTENCY_ID)))
             .fetchMap(CORRECTIONS.IDEMPOTENCY_ID, CORRECTIONS.AMOUNT);
+        // That account belongs to no user.
+        final Long clearingId = dsl.select(ACCOUNTS.ACCOUNT_ID).from(ACCOUNTS).where(ACCOUNTS.EXTERNAL_ID.eq(new UUID(0, 0)))
+            .and(ACCOUNTS.ACCOUNT_ID.gt(0L)).fetchAny(ACCOUNTS.ACCOUNT_ID);
         return rows.map(row -> new TransferEntry(row.get(TRANSFERS.EVENT_SEQUENCE),
             switch (Long.signum(corrections.getOrDefault(row.get(TRANSFERS.IDEMPOTENCY_ID), 0L))) {
                 case 0 -> row.get(TRANSFERS.KIND).getLiteral();
                 case 1 -> "CORRECTION_CREDIT";
                 default -> "CORRECTION_DEBIT";
-            }, row.get(TRANSFERS.STATUS).getLiteral(), transferRow(row.into(TRANSFERS), null, null)));
+            }, row.get(TRANSFERS.STATUS).getLiteral(), transferRow(row.into(TRANSFERS), null, null),
+            clearingId != null &&
+                (clearingId.equals(row.get(TRANSFERS.ACCOUNT_ID)) || clearingId.equals(row.get(TRANSFERS.TO_ACCOUNT_ID)))));
     }
 
     /**

@@ -25,13 +25,16 @@ import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
@@ -233,6 +236,49 @@ final class OperatorPageSystemTest {
         assertEquals("Taker fee: 5 %", inWords(page, "markets/A_B/fees?taker_fee_ppm=50000", "lines[0].join(': ')"));
         assertEquals("Unblock ada", inWords(page, "users/1/block?blocked=false", "sentence"));
         assertEquals("pay 10 USDC out of the fund", inWords(page, "perpetuals/BTC_USDC-PERP/fund?amount=-10", "lines[0][1]"));
+    }
+
+    @Test
+    void shouldShowTheOldValueBesideAProposedOne() throws IOException {
+        final Page page = OperatorPage.asAdmin(chromium, exchange);
+        exchange.operator().post("/api/v1/admin/markets/SOL_USDC/fees",
+            Map.of("fee_tier", 0, "maker_fee_ppm", 0, "taker_fee_ppm", 50_000)).refused(409);
+
+        open(page, "Proposals");
+
+        final Locator proposal = row(page, "Change the fees of SOL_USDC");
+        for (final int width : List.of(1_440, 390)) {
+            page.setViewportSize(width, 900);
+            assertThat(proposal).containsText(Pattern.compile("Taker fee5 % \\(now [\\d.]+ %\\)"));
+            page.screenshot(new Page.ScreenshotOptions().setPath(exchange.data().resolveSibling("proposal-" + width + ".png")));
+        }
+        act(proposal, "Discard");
+    }
+
+    @Test
+    void shouldRemoveAStatementThatWasReadByMistake() throws IOException {
+        final Page page = OperatorPage.asAdmin(chromium, exchange);
+        final String asset = "/api/v1/admin/assets/CHF";
+        exchange.operator().post("/api/v1/admin/assets", Map.of("symbol", "CHF", "decimals", 2)).ok();
+        final Map<String, String> account = Map.of("account_holder", "Bourse", "account_number", "CH9300762011623852957");
+        exchange.operator().post(asset + "/bank", account).refused(409);
+        secondOperator().post(asset + "/bank", account).ok();
+        exchange.operator().post(asset + "/bank-statement", Map.of("file", Base64.getUrlEncoder().encodeToString(
+            "Date,Amount,Payer,Reference\n2026-03-04,40,Ben,top up".getBytes(StandardCharsets.UTF_8)))).ok();
+        open(page, "Bank");
+        assertThat(panel(page, "Open bookings: CHF")).containsText("Ben");
+
+        OperatorPage.review(row(page, "CH93"), "Remove a statement", "from_day", "2026-03-04", "to_day", "2026-03-04");
+        page.screenshot(new Page.ScreenshotOptions().setPath(exchange.data().resolveSibling("removal.png")));
+        OperatorPage.confirm(page);
+
+        assertThat(panel(page, "Open bookings: CHF")).containsText("Nothing to show");
+    }
+
+    private static RestClient secondOperator() throws IOException {
+        final Path key = exchange.data().resolveSibling("treasurer.json");
+        exchange.command("operator", "add", "treasurer", "--out", key.toString()).ok();
+        return exchange.client(RestClient.JSON.readTree(key.toFile()));
     }
 
     private static Object inWords(final Page page, final String request, final String part) {

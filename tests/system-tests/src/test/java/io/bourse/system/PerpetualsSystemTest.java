@@ -88,7 +88,11 @@ final class PerpetualsSystemTest {
         final Page page = TraderPage.open(chromium, exchange.url(), TraderPage.desktop());
         page.locator(".markets").getByText("PERP").first().click();
         assertThat(page.locator(".figures")).containsText(Pattern.compile("Mark price9\\d,\\d{3}.*% / \\d\\d:\\d\\d:\\d\\d"));
-        answer(page, "Transfer margin", "amount", "1,000");
+        assertThat(page.locator("#ticket > .sums")).containsText("Available0");
+        page.locator("#send").click();
+        assertThat(page.locator("dialog")).containsText("From spot to futures");
+        OperatorPage.fill(page, "amount", "1,000");
+        assertThat(page.locator("dialog")).isHidden();
         answer(page, "Cross", "margin_mode", "ISOLATED");
         answer(page, "20×", "leverage", "10");
         page.getByLabel("Type").selectOption("MARKET");
@@ -103,6 +107,13 @@ final class PerpetualsSystemTest {
         page.getByText("Close position").click();
         page.locator("dialog .main").click();
         assertThat(page.locator(".account")).containsText("You have no open position.");
+        page.getByText("History", new Page.GetByTextOptions().setExact(true)).click();
+        assertThat(page.locator(".account [data-title=Quantity] :text-is('Close position')")).hasCount(2);
+        page.setViewportSize(390, 664);
+        page.navigate(exchange.url() + "/#/wallet");
+        assertThat(page.locator("[data-title=Type]").first()).hasText("From spot to futures");
+        page.locator("[data-title=Type]").first().scrollIntoViewIfNeeded();
+        look(page, "phone-wallet");
         page.navigate(exchange.url() + "/#/statements");
         assertThat(page.locator("[data-title='Realised profit']")).hasCount(1);
         assertEquals(List.of(), chromium.closePages());
@@ -143,6 +154,10 @@ final class PerpetualsSystemTest {
         assertThat(TraderPage.orders(page)).containsText(Pattern.compile("Long0\\.0[45]"));
         assertThat(page.locator(".account")).containsText("Open orders (2)");
         page.getByText("Close position").click();
+        page.setViewportSize(390, 664);
+        assertThat(page.locator("dialog .main")).isInViewport();
+        look(page, "phone-close");
+        page.setViewportSize(1440, 900);
         page.locator("dialog .main").click();
         assertThat(page.locator(".account")).containsText("Open orders (0)");
         page.getByText("Profit and funding").click();
@@ -192,6 +207,10 @@ final class PerpetualsSystemTest {
         page.getByText("History", new Page.GetByTextOptions().setExact(true)).click();
         assertThat(TraderPage.orders(page).first()).containsText("Liquidation");
         look(page, "liquidation-in-history");
+        page.setViewportSize(390, 664);
+        page.locator("nav").getByText("Orders").click();
+        assertThat(TraderPage.orders(page).first()).containsText("Liquidation");
+        look(page, "phone-liquidation");
         assertEquals(List.of(), chromium.closePages());
     }
 
@@ -286,6 +305,12 @@ final class PerpetualsSystemTest {
         assertThat(page.locator("[data-title='Source 3']").last()).hasText("30,000 to 30,000");
         assertThat(page.locator(".charts path[d^=M]")).hasCount(3);
         look(page, "sources");
+        OperatorPage.open(page, "Today");
+        for (final int width : List.of(1_440, 390)) {
+            page.setViewportSize(width, 664);
+            assertThat(page.locator("main")).containsText("ETH_USDC-PERP has no index");
+            look(page, "today-" + width);
+        }
         assertEquals(List.of(), chromium.closePages());
     }
 

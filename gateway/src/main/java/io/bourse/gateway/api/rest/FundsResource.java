@@ -18,6 +18,7 @@ import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.AccessCode;
 import io.bourse.gateway.transport.request.Field;
+import io.bourse.gateway.transport.request.OrMissing;
 import io.bourse.gateway.transport.request.OrNull;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.TradingCode;
@@ -123,7 +124,7 @@ public final class FundsResource {
             final String direction = row.toAccountId() == 0 ? "" : row.toAccountId() == accountId ? "_IN" : "_OUT";
             return new PastTransfer(Long.toString(entry.transferId()), entry.kind() + direction, entry.status(), asset.symbol(),
                 asset.amountText(row.amount()), row.withdrawalId() == 0 ? null : Long.toString(row.withdrawalId()),
-                TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
+                TimeUnit.NANOSECONDS.toMillis(row.requestedNs()), entry.isOfMargin() ? true : null);
         }).toList();
     }
 
@@ -173,7 +174,7 @@ public final class FundsResource {
 
     record PastTransfer(
         String transferId, String transferType, String transferStatus, String asset, String quantity,
-        @OrNull String withdrawalId, long timestamp) {
+        @OrNull String withdrawalId, long timestamp, @OrMissing Boolean isOfMargin) {
     }
 
     public record Holding(String asset, String available, String locked) {
