@@ -300,7 +300,9 @@ final class PerpetualsSystemTest {
             server.stop(0);
         }
         assertThat(OperatorPage.panel(page, "Perpetuals")).containsText("stale");
-        assertEquals("3001", market("ETH").path("index_price").asText());
+        // If the lowest source ends first, the other two confirm a move to the lower of their prices.
+        final String lastIndex = market("ETH").path("index_price").asText();
+        assertTrue(List.of("3001", "3002").contains(lastIndex), lastIndex);
         page.locator("a:text-is('History')").last().click();
         assertThat(page.locator("[data-title='Source 3']").last()).hasText("30,000 to 30,000");
         assertThat(page.locator(".charts path[d^=M]")).hasCount(3);
