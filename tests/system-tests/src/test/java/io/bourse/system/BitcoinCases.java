@@ -8,6 +8,7 @@ import io.bourse.wallet.chain.JsonRpc;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -82,6 +83,7 @@ abstract class BitcoinCases {
     }
 
     @Test
+    @Tag("gate")
     void shouldPayOnceThroughReplacementsCancellationsAndLostRecords() throws IOException {
         for (int i = 0; i < 2; i++) {
             outside.call("sendtoaddress", alice.depositAddress(coin), "1");
