@@ -25,8 +25,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Copies the event feed into the first partition of a topic, exactly once. A page and its cursor are committed in one transaction,
- * so the program may be killed at any time. See ../README.md of the examples.
+ * Copies the event feed into the first partition of a topic, exactly once. A page and its cursor are committed in one
+ * transaction, so the program may be killed at any time. See ../README.md of the examples.
  */
 public final class FeedToKafka {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -51,7 +51,8 @@ public final class FeedToKafka {
         final TopicPartition partition = new TopicPartition(arguments[3], 0);
         final String name = "bourse-feed-" + partition.topic();
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-            Map.of("bootstrap.servers", arguments[2], "transactional.id", name), new StringSerializer(), new StringSerializer())) {
+            Map.of("bootstrap.servers", arguments[2], "transactional.id", name),
+            new StringSerializer(), new StringSerializer())) {
             // This ends the transaction of an earlier run, and shuts that run out if it is still alive.
             producer.initTransactions();
             final String stored = storedCursor(arguments[2], name, partition);
@@ -80,7 +81,8 @@ public final class FeedToKafka {
     }
 
     /** Null before the first commit. */
-    private static String storedCursor(final String brokers, final String group, final TopicPartition partition) throws Exception {
+    private static String storedCursor(final String brokers, final String group, final TopicPartition partition)
+        throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
             final OffsetAndMetadata stored = admin.listConsumerGroupOffsets(group,
                 new ListConsumerGroupOffsetsOptions().requireStable(true)).partitionsToOffsetAndMetadata().get().get(partition);

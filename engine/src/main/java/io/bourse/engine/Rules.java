@@ -1,6 +1,6 @@
 package io.bourse.engine;
 
-/** The rules in force. Every difference between releases is a call of {@link #since}. */
+/** The rules in force. The engine asks {@link #since} where releases differ. */
 final class Rules {
     RuleLevel level;
 

@@ -12,7 +12,7 @@ import static io.bourse.engine.LargeExchange.PRICE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Counts the work of the longest command, and again at ten times the size. See docs/operate/long-commands.md. */
+/** Counts the work of the longest command, and again at ten times the size. See docs/reference/long-commands.md. */
 class BoundedWorkTest {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int ORDERS_EACH = 50;

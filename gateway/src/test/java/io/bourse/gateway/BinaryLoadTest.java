@@ -34,8 +34,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Measures the cost of messages, sessions and subscribers. The test prints its figures and asserts no times. See
- * docs/contribute/benchmarks.md for the properties of a long run.
+ * Measures the cost of messages, sessions and subscribers. The test prints its figures and asserts no times. A long run takes
+ * {@code -Dbinary.sessions=1000 -Dbinary.rounds=5 -Dbinary.orders=2000 -Dsbe.enable.precedence.checks=false}.
  */
 @Timeout(400)
 class BinaryLoadTest {

@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 
 import java.util.Locale;
 
-/** Prints the times of docs/operate/long-commands.md. */
+/** Prints the times of docs/reference/long-commands.md. */
 @Command(
     name = "commands", mixinStandardHelpOptions = true,
     description = "Measures the commands whose cost grows with the state: the processor time of the longest step of each.")

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The standard fields that a request may have. Each is honoured or only describes something. All others are rejected, so that no
- * instruction is ignored. A test compares this table with the data dictionary and with docs/clients/fix.md.
+ * instruction is ignored. A test compares this table with the data dictionary and with docs/reference/fix-messages.md.
  */
 record StandardFields(Set<Integer> honoured, Set<Integer> descriptive) {
     /** Higher tags are checked by {@link RequestFields#rejectUnknownFields}. */

@@ -1,2 +1,5 @@
-/** The fields of a request, and the error that rejects it. Begin with {@link io.bourse.gateway.transport.request.RequestError}. */
+/**
+ * The fields of a request, and the error that rejects it.
+ * Begin with {@link io.bourse.gateway.transport.request.RequestError}.
+ */
 package io.bourse.gateway.transport.request;

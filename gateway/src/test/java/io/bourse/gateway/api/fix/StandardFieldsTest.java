@@ -93,7 +93,7 @@ class StandardFieldsTest {
     }
 
     private static Set<Integer> listed(final String rows, final int... columns) throws IOException {
-        return Files.readString(Path.of("../docs/clients/fix.md")).split("## Standard fields")[1].lines()
+        return Files.readString(Path.of("../docs/reference/fix-messages.md")).split("## Standard fields")[1].lines()
             .filter(line -> line.startsWith("| ")).map(line -> line.split("\\|")).filter(cells -> cells[1].strip().matches(rows))
             .flatMap(cells -> IntStream.of(columns).mapToObj(column -> cells[column]))
             .flatMap(cell -> Pattern.compile("\\d+").matcher(cell).results()).map(match -> Integer.valueOf(match.group()))
