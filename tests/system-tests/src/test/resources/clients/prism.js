@@ -191,6 +191,7 @@ const tests = {
     await api['GET /api/v1/admin/approvals']({}, operator);
     assert((await api['GET /api/v1/admin/withdrawal-limits']({}, operator)).length > 0);
     assert((await api['GET /api/v1/admin/audit']({}, operator)).length > 0);
+    assert((await api['GET /api/v1/admin/events']({ limit: 10000 }, operator)).events.length > 0);
   },
 };
 

@@ -68,8 +68,9 @@ abstract class EventFeedCases {
         assertEquals(List.of("7.5 2 15 " + account.path("account_id") + " " + orderId + " SELL 1 BUY"),
             texts(ofType(events, "TRADE"), "/price", "/quantity", "/quote_quantity", "/maker/account_id", "/maker/order_id",
                 "/maker/side", "/maker/remaining_quantity", "/taker/side"));
-        assertEquals(List.of("DEPOSIT FEA", "DEPOSIT FEQ"),
-            texts(ofType(events, "PAYMENT"), "/payment_step", "/asset").stream().distinct().toList());
+        // A trader also gets the assets that other cases have defined on this exchange.
+        assertEquals(List.of("DEPOSIT FEA", "DEPOSIT FEQ"), texts(ofType(events, "PAYMENT"), "/payment_step", "/asset").stream()
+            .filter(payment -> payment.contains(" FE")).distinct().toList());
         for (final JsonNode balance : ok(seller.get("/api/v1/user/balances")).json()) {
             final BigDecimal sum = ofType(events, "LEDGER").stream()
                 .filter(it -> it.get("account_id").equals(account.get("account_id")))

@@ -28,7 +28,7 @@ final class FailoverCommandTest {
     @Tag("slow")
     void shouldSeeTheTimeoutOfACrashAndNoLossInPlannedEvents(@TempDir final Path folder) throws IOException {
         final Path plot = folder.resolve("failover.svg");
-        assertEquals(0, run("failover", "--runs=1", "--json", "--script=../bourse", "--plot=" + plot), out::toString);
+        assertEquals(0, run("failover", "--runs=1", "--json", "--script=../../bourse", "--plot=" + plot), out::toString);
 
         final JsonNode events = new ObjectMapper().readTree(out.toString()).path("events");
         for (final String crash : new String[] {"kill", "silence"}) {

@@ -25,7 +25,7 @@ final class MakersCommandTest {
     @Tag("slow")
     @Tag("gate")
     void shouldTimeEveryStepOfBothAccounts() throws IOException {
-        assertEquals(0, run("makers", "--runs=1", "--reports=50000", "--orders=2000", "--json", "--script=../bourse"),
+        assertEquals(0, run("makers", "--runs=1", "--reports=50000", "--orders=2000", "--json", "--script=../../bourse"),
             out::toString);
 
         final JsonNode steps = new ObjectMapper().readTree(out.toString());

@@ -32,7 +32,7 @@ final class PausesCommandTest {
         final Path plot = folder.resolve("pauses.svg");
         final Path prepared = folder.resolve("prepared");
         assertEquals(0, run("pauses", "--accounts=5000", "--runs=1", "--warm-up=0", "--events=snapshot,failover", "--json",
-            "--script=../bourse", "--plot=" + plot, "--prepare=echo >> " + prepared), out::toString);
+            "--script=../../bourse", "--plot=" + plot, "--prepare=echo >> " + prepared), out::toString);
         assertEquals(5, Files.readAllLines(prepared).size(), "two events at each size, and the growth");
 
         final JsonNode events = new ObjectMapper().readTree(out.toString()).path("events");

@@ -111,8 +111,8 @@ final class PerpetualsSystemTest {
         assertThat(page.locator(".account [data-title=Quantity] :text-is('Close position')")).hasCount(2);
         page.setViewportSize(390, 664);
         page.navigate(exchange.url() + "/#/wallet");
-        assertThat(page.locator("[data-title=Type]").first()).hasText("From spot to futures");
-        page.locator("[data-title=Type]").first().scrollIntoViewIfNeeded();
+        page.locator("[data-title=Type] :text-is('From spot to futures')").scrollIntoViewIfNeeded();
+        assertThat(page.locator("[data-title=Type] :text-is('From spot to futures')")).isInViewport();
         look(page, "phone-wallet");
         page.navigate(exchange.url() + "/#/statements");
         assertThat(page.locator("[data-title='Realised profit']")).hasCount(1);
