@@ -106,6 +106,8 @@ final class LogLines {
             "service terminate: logPosition|a component of the member has stopped", FaultKind.POWER_LOSS, FaultKind.DISK_FULL,
             FaultKind.DISK_ERROR),
         new Expected("was not written: its writer has ended with exit code 137", FaultKind.KILL_IN_SNAPSHOT),
+        // A member cannot tell these deaths from a lack of memory.
+        new Expected("it has died twice while its snapshot writer ran", MEMBER_AWAY),
         // A snapshot writer reads its classes from the member's disk, which loses power a moment before the processes end.
         new Expected("main class io.bourse.node.snapshot.SnapshotWriter|thread \"main\" java.lang.NoClassDefFoundError|" +
             "was not written: its writer has ended with exit code 1;", FaultKind.POWER_LOSS),
