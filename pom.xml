@@ -247,6 +247,10 @@
           <exclusion><groupId>org.agrona</groupId><artifactId>agrona</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <!-- The versions that exchange-core asks for do not run on this JDK. -->
+      <dependency><groupId>net.openhft</groupId><artifactId>chronicle-wire</artifactId><version>2026.7</version></dependency>
+      <dependency><groupId>net.openhft</groupId><artifactId>chronicle-bytes</artifactId><version>2026.5</version></dependency>
+      <dependency><groupId>net.openhft</groupId><artifactId>chronicle-core</artifactId><version>2026.5</version></dependency>
       <dependency><groupId>com.paritytrading.parity</groupId><artifactId>parity-match</artifactId><version>${parity-match.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
