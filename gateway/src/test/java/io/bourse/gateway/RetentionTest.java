@@ -42,7 +42,8 @@ class RetentionTest {
                 desk.confirmAndLogOut(desk.await("150=0 11=open"));
             }
             try (PolledClient trader = new PolledClient(exchange.trader(), gateway.binaryPort())) {
-                trader.exchangeOrders(18, 500);
+                // Packed events of equal orders are so small that a segment holds about 100,000.
+                trader.exchangeOrders(300, 500);
             }
             TestExchange.await(exchange::hasRemovedEvents);
             try (WebSocketClient socket = new WebSocketClient(exchange.port())) {
