@@ -42,7 +42,7 @@ class RetentionTest {
                 desk.confirmAndLogOut(desk.await("150=0 11=open"));
             }
             try (PolledClient trader = new PolledClient(exchange.trader(), gateway.binaryPort())) {
-                // Packed events of equal orders are so small that a segment holds about 100,000.
+                // Packed events of equal orders are small, so it takes many to fill a segment.
                 trader.exchangeOrders(300, 500);
             }
             TestExchange.await(exchange::hasRemovedEvents);
