@@ -14,7 +14,7 @@ run_bench() { # a JVM tuned for speed: both compilers, a fixed heap with large p
       shift
       main=org.openjdk.jmh.Main ;;
     embedded) # exchange-core's Chronicle needs them
-      JVM_FLAGS+=(--add-opens=java.base/{java.lang,java.lang.reflect,java.io,java.util,jdk.internal.ref}=ALL-UNNAMED) ;;
+      JVM_FLAGS+=(--add-opens=java.base/{java.lang,java.lang.reflect,java.io,java.util,jdk.internal.ref}"=ALL-UNNAMED") ;;
     wallet) heap=(-Xmx512m) ;; # the memory budget under test
     capacity) heap=(-Xms2g -Xmx2g) ;; # the memory budget under test
   esac
