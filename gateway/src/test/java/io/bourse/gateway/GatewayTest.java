@@ -589,6 +589,14 @@ class GatewayTest {
     }
 
     @Test
+    void shouldRefuseTheCheapPasswordHashOfTheTestsInProduction() throws Exception {
+        final GatewayOptions production = GatewayOptions.parse(exchange.gatewayOptions(
+            "--gateway-id", "3", "--principal-key-file", exchange.keyFile("gw-3"), "--identity", "signed"));
+        final String refusal = assertThrows(IllegalArgumentException.class, () -> Gateway.launchRole(production)).getMessage();
+        assertTrue(refusal.contains("cheap-hash.txt"), refusal);
+    }
+
+    @Test
     void shouldSayWhatIsWrongWithTheOptions() {
         final ListeningPort.PortInUseException inUse = assertThrows(ListeningPort.PortInUseException.class, () ->
             Gateway.launch(GatewayOptions.parse(exchange.gatewayOptions(
