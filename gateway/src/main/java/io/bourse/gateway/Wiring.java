@@ -69,6 +69,7 @@ import io.bourse.gateway.api.rest.StatusResource;
 import io.bourse.gateway.api.rest.UserResource;
 import io.bourse.gateway.api.rest.WithdrawalAddressResource;
 import io.bourse.gateway.business.consent.Logins;
+import io.bourse.gateway.business.consent.PasswordChanges;
 import io.bourse.gateway.business.consent.PresentCredentials;
 import io.bourse.gateway.business.custody.Custody;
 import io.bourse.gateway.business.custody.CustodyWebhook;
@@ -141,7 +142,7 @@ public final class Wiring {
     private final Futures futures;
     private final TransferLimit futuresTransfers = new TransferLimit();
     private final PresentCredentials credentials;
-    private final SecurityResource security;
+    private final PasswordChanges passwords;
     private final StatusResource status;
     private final FundsResource funds;
     private final EventFeed feed;
@@ -175,7 +176,7 @@ public final class Wiring {
         futures = new Futures(cluster, catalogue, futuresTransfers);
         final IdempotentTransfers transfers = new IdempotentTransfers(cluster, history, overview);
         credentials = new PresentCredentials(registry, users, workers, loginDelays);
-        security = new SecurityResource(users, workers, authenticator, audit, loginDelays, credentials, options.brand());
+        passwords = new PasswordChanges(users, workers, authenticator, audit, loginDelays);
         this.feed = feed;
         index = new IndexResource(cluster, futures, new AuditLog(registry));
         status = new StatusResource(cluster, catalogue, registry, users, marketData, storedOrders, freshness);
@@ -268,7 +269,7 @@ public final class Wiring {
             new UserResource(cluster, users, authenticator, audit,
                 new Logins(users, workers, audit, loginDelays, credentials, isForOperators)).routes(),
             new KeyResource(users, authenticator, credentials).routes(),
-            security.routes(),
+            new SecurityResource(users, authenticator, passwords, credentials, options.brand()).routes(),
             new PasskeyResource(users, credentials).routes(),
             new MailResource(registry, users, loginDelays, credentials, options.mail().isOn()).routes(),
             new LevelResource(catalogue, registry, users, authenticator).routes(),
@@ -301,7 +302,7 @@ public final class Wiring {
             new PerpetualControlResource(cluster, futures, registry, users).routes(),
             new PerpetualRiskResource(catalogue, futures, history, readYourWrites).routes(),
             new LimitResource(cluster).routes(),
-            new AdminUserResource(cluster, registry, users, history, authenticator, security).routes(),
+            new AdminUserResource(cluster, registry, users, history, authenticator, passwords).routes(),
             new WalletCareResource(registry).routes(),
             new FeedResource(feed).routes(),
             new AuditResource(overview, readYourWrites).routes()).flatMap(List::stream).toList();

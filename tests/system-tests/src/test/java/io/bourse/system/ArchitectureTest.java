@@ -221,9 +221,9 @@ final class ArchitectureTest {
             .orShould().dependOnClassesThat().belongToAnyOf(ProposedTerms.class)
             .orShould().callConstructorWhere(DescribedPredicate.describe("a market is defined",
                 call -> call.getTargetOwner().isEquivalentTo(OperatorRequests.InstrumentDefinition.class)))
-            .orShould().callMethodWhere(DescribedPredicate.describe("a password is checked, or a session is opened",
+            .orShould().callMethodWhere(DescribedPredicate.describe("a password is checked or replaced, or a session is opened",
                 call -> (call.getTargetOwner().getSimpleName() + "." + call.getName())
-                    .matches("Users.authenticate|UserSessions.open"))));
+                    .matches("Users.(authenticate|changePassword)|(Mailboxes|RecoveryCodes).resetPassword|UserSessions.open"))));
     }
 
     @Test

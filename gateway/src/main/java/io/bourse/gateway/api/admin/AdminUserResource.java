@@ -5,9 +5,9 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.OperatorRequests.Block;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.api.rest.Done;
-import io.bourse.gateway.api.rest.SecurityResource;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.Consents;
+import io.bourse.gateway.business.consent.PasswordChanges;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -36,18 +36,18 @@ public final class AdminUserResource {
     private final Users users;
     private final History history;
     private final Authenticator authenticator;
-    private final SecurityResource security;
+    private final PasswordChanges passwords;
     private final Consents consents;
 
     public AdminUserResource(
         final ClusterRequests cluster, final Registry registry, final Users users, final History history,
-        final Authenticator authenticator, final SecurityResource security) {
+        final Authenticator authenticator, final PasswordChanges passwords) {
         this.cluster = cluster;
         this.registry = registry;
         this.users = users;
         this.history = history;
         this.authenticator = authenticator;
-        this.security = security;
+        this.passwords = passwords;
         consents = new Consents(registry);
     }
 
@@ -93,7 +93,7 @@ public final class AdminUserResource {
             throw AccountCode.NO_USERNAME.error("The user was made without a name, and has no password.");
         }
         consents.resetPassword(call);
-        security.setPassword(call, user.userId(), password, !keepsSecondFactor);
+        passwords.set(call, user.userId(), password, !keepsSecondFactor);
         return new NewPassword("Reset Password", user.userId().toString(), password);
     }
 

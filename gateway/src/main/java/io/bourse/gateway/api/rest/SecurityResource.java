@@ -1,17 +1,14 @@
 package io.bourse.gateway.api.rest;
 
 import io.bourse.accounts.data.Row;
+import io.bourse.gateway.business.consent.PasswordChanges;
+import io.bourse.gateway.business.consent.PasswordChanges.Proof;
 import io.bourse.gateway.business.consent.PresentCredentials;
-import io.bourse.gateway.business.users.AuditLog;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.transport.http.Brand;
 import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
-import io.bourse.gateway.transport.identity.Audit;
 import io.bourse.gateway.transport.identity.Authenticator;
-import io.bourse.gateway.transport.limits.LoginDelays;
-import io.bourse.gateway.transport.limits.Workers;
-import io.bourse.gateway.transport.request.AccessCode;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.RequestCode;
@@ -19,7 +16,6 @@ import io.bourse.gateway.transport.request.RequestCode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 
 import static io.bourse.gateway.transport.http.Answering.many;
@@ -29,24 +25,18 @@ import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 
 /** Passwords, second factors and sessions of the caller. Requires a recent log-in or a recovery code. */
 public final class SecurityResource {
-    private static final String RESET = "/api/v1/password-reset";
-
     private final Users users;
-    private final Workers workers;
     private final Authenticator authenticator;
-    private final Audit audit;
-    private final LoginDelays loginDelays;
+    private final PasswordChanges passwords;
     private final Brand brand;
     private final PresentCredentials credentials;
 
     public SecurityResource(
-        final Users users, final Workers workers, final Authenticator authenticator, final Audit audit,
-        final LoginDelays loginDelays, final PresentCredentials credentials, final Brand brand) {
+        final Users users, final Authenticator authenticator, final PasswordChanges passwords,
+        final PresentCredentials credentials, final Brand brand) {
         this.users = users;
-        this.workers = workers;
         this.authenticator = authenticator;
-        this.audit = audit;
-        this.loginDelays = loginDelays;
+        this.passwords = passwords;
         this.brand = brand;
         this.credentials = credentials;
     }
@@ -57,7 +47,7 @@ public final class SecurityResource {
                 Field.secret("new_password")),
             Route.post("/api/v1/user/recovery-codes", LOGIN, one(Codes.class, this::renewRecoveryCodes),
                 Field.secret("password")),
-            Route.post(RESET, PUBLIC, one(Done.ForUser.class, this::resetPassword), Field.text("username"),
+            Route.post("/api/v1/password-reset", PUBLIC, one(Done.ForUser.class, this::resetPassword), Field.text("username"),
                 Field.secret("recovery_code"), Field.secret("mail_code"), Field.secret("new_password")),
             Route.get("/api/v1/user/second-factor", LOGIN, one(SecondFactor.class, this::offerSecondFactor)),
             Route.post("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::setSecondFactor),
@@ -72,15 +62,8 @@ public final class SecurityResource {
     private Done.ForUser changePassword(final HttpCall call) {
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
         credentials.requirePassword(call);
-        setPassword(call, call.principal().user().userId(), newPassword, false);
+        passwords.set(call, call.principal().user().userId(), newPassword, false);
         return done("Changed Password", call);
-    }
-
-    /** Sets a password, ends all sessions and delays withdrawals. */
-    public void setPassword(final HttpCall call, final UUID userId, final String password, final boolean removesFactors) {
-        final String hash = workers.hashPassword(call.request().network(), () -> users.hash(password));
-        users.changePassword(userId, hash, removesFactors);
-        authenticator.forgetUser(userId);
     }
 
     private Codes renewRecoveryCodes(final HttpCall call) {
@@ -88,7 +71,6 @@ public final class SecurityResource {
         return new Codes("Created Recovery Codes", users.recoveryCodes().renew(call.principal().user().userId()));
     }
 
-    /** A code replaces only the password: the next log-in still needs the second factor. */
     private Done.ForUser resetPassword(final HttpCall call) {
         final String given = call.parameters().required("username");
         final String mailCode = call.parameters().text("mail_code");
@@ -97,22 +79,9 @@ public final class SecurityResource {
             throw RequestCode.UNKNOWN_FIELD.error("Give recovery_code or mail_code, not both.");
         }
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
-        final String network = call.request().network();
-        // Counted apart from log-ins: a user who has forgotten the password has usually tried several.
-        final String attempt = "reset " + given;
-        loginDelays.onAttempt(attempt, network);
-        final String username = users.mailboxes().username(given);
-        return audit.around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
-            "POST " + RESET, Row.User.keyOf(username), Map.of("username", username)), Map.of(), () -> {
-                final String hash = workers.hashPassword(network, () -> users.hash(newPassword));
-                final UUID userId = (mailCode == null ? users.recoveryCodes().resetPassword(username, code, hash)
-                    : users.mailboxes().resetPassword(username, code, hash))
-                    .orElseThrow(() -> AccessCode.WRONG_RECOVERY_CODE.error(
-                        "The username or the code is wrong, or the code was used before."));
-                authenticator.forgetUser(userId);
-                loginDelays.onSuccess(attempt, network);
-                return new Done.ForUser("Reset Password", userId.toString());
-            });
+        final Proof proof = mailCode == null ? Proof.RECOVERY_CODE : Proof.MAIL_CODE;
+        final UUID userId = passwords.reset(call, given, proof, code, newPassword);
+        return new Done.ForUser("Reset Password", userId.toString());
     }
 
     /** Creates a secret for an authenticator app. It takes effect when it is sent back with a code of the app. */
