@@ -20,7 +20,7 @@ export function orderTicket() {
   const futures = isSpot ? null : state.futures;
   return html`
     <h2 class="unseen">${t.ticket}</h2>
-    <form id="ticket" novalidate @submit=${send}>
+    <form id="ticket" class=${isSpot ? nothing : 'perpetual'} novalidate @submit=${send}>
       ${state.isGuided && isSpot ? guide() : futures?.ticketSettings()}
       <div class="sides" role="group" aria-label=${t.side}>
         ${['BUY', 'SELL'].map((side) => html`<button type="button" class=${side.toLowerCase()} data-side=${side}
