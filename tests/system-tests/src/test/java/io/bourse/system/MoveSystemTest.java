@@ -197,9 +197,17 @@ final class MoveSystemTest {
         operator.press("main", operator.translated("Assign"));
         operator.send("username", "maker");
         operator.confirm();
-        final String said = imported("statement",
-            "Date,Amount,Reference\n2026-03-04,40,Ohne Referenz\n2026-03-04,2500," + reference.replace(" ", ""), "--asset=EUR");
+        final String lines = ",Amount,Reference\n2026-03-04,40,Ohne Referenz\n2026-03-04,2500," + reference.replace(" ", "");
+        final String said = imported("statement", "Booking date" + lines, "--asset=EUR");
         assertTrue(said.contains("by 2540 EUR. 0 of them wait"), said);
+        assertThat(operator.page.locator(open + " button")).hasCount(0);
+        // With a date of an unknown kind and another text, the line may be a third payment, so a person decides.
+        final String doubted = imported("statement", "Date" + lines, "--asset=EUR");
+        assertTrue(doubted.contains("by 2540 EUR. 1 of them wait"), doubted);
+        operator.page.reload();
+        operator.press(open, operator.translated("Decide"));
+        operator.send("booking_outcome", "VOID");
+        operator.confirm();
         assertThat(operator.page.locator(open + " button")).hasCount(0);
     }
 
