@@ -58,6 +58,8 @@ public final class FeedClient {
             final int dueCount = world.truth().feed().size();
             final HttpConnection.Response response = get(http, "/api/v1/admin/events?cursor=" + cursor + "&limit=" +
                 scheduler.pick(List.of(50, 10_000, 10_000)) + "&wait_ms=" + scheduler.pick(List.of(0, 0, 200)));
+            witness.note("reads the feed at " + cursor + ": status " + response.status() + " " +
+                response.body().path("code").asText(response.body().path("events").size() + " events"));
             if (response.body().path("code").asText().contains("CURSOR")) {
                 scheduler.trace().violation(host.name(), "The feed has rejected its own cursor: " + response.body());
             }
