@@ -334,7 +334,8 @@ addEventListener('hashchange', () => {
   if (market && market !== state.market) {
     choose(market);
   }
-  changed({ visitCount: state.visitCount + 1 });
+  // A page of the account may have been loaded already, because the address changes before this event.
+  changed(isOnPage() ? {} : { visitCount: state.visitCount + 1 });
 });
 
 // A resize may make the chart visible.

@@ -39,7 +39,7 @@ export const state = {
   accountTab: 'orders',
   dialog: null,
   notices: [],
-  /** A page of the account is loaded again when one of these counts rises: by an action, a new address or a payment. */
+  /** A page of the account is loaded again when one of these counts rises: by an action, a visit to a market or a payment. */
   pageCount: 0,
   visitCount: 0,
   paymentCount: 0,

@@ -52,7 +52,7 @@ final class Chromium implements AutoCloseable {
         final BrowserContext context = browser.newContext(options.locale == null ? options.setLocale("en-US") : options);
         context.setDefaultTimeout(PATIENCE_MS);
         final Page page = context.newPage();
-        page.onConsoleMessage(message -> messages.add(message.type() + ": " + message.text()));
+        page.onConsoleMessage(message -> messages.add(message.type() + ": " + message.text() + " at " + message.location()));
         page.onPageError(error -> messages.add("error: " + error));
         return page;
     }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -116,6 +117,27 @@ final class PerpetualsSystemTest {
         look(page, "phone-wallet");
         page.navigate(exchange.url() + "/#/statements");
         assertThat(page.locator("[data-title='Realised profit']")).hasCount(1);
+        assertEquals(List.of(), chromium.closePages());
+    }
+
+    /** A browser changes its address at once but announces that later, and a new price may draw the page in between. */
+    @Test
+    @Tag("gate")
+    void shouldLoadAPageOfTheAccountOncePerVisit() {
+        final Page page = TraderPage.open(chromium, exchange.url(), TraderPage.desktop());
+        final AtomicInteger loads = new AtomicInteger();
+        page.onRequest(request -> loads.addAndGet(request.url().contains("/user/statement") ? 1 : 0));
+
+        page.evaluate("history.pushState(null, '', '#/statements'); dispatchEvent(new Event('resize'))");
+        assertThat(page.locator(".pages main")).containsText("Statements");
+        page.evaluate("dispatchEvent(new Event('hashchange'))");
+        page.evaluate("new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))");
+        page.goBack();
+        assertThat(page.locator("#send")).isVisible();
+        assertEquals(1, loads.get());
+
+        page.waitForResponse("**/user/statement*", page::goForward);
+        assertEquals(2, loads.get());
         assertEquals(List.of(), chromium.closePages());
     }
 
