@@ -271,7 +271,7 @@ public final class Wiring {
             new KeyResource(users, authenticator, credentials).routes(),
             new SecurityResource(users, authenticator, passwords, credentials, options.brand()).routes(),
             new PasskeyResource(users, credentials).routes(),
-            new MailResource(registry, users, loginDelays, credentials, options.mail().isOn()).routes(),
+            new MailResource(registry, users, passwords, credentials, options.mail().isOn()).routes(),
             new LevelResource(catalogue, registry, users, authenticator).routes(),
             new ReservesResource(options.reservesFile()).routes(),
             new WithdrawalAddressResource(cluster, catalogue, registry,

@@ -21,6 +21,7 @@ import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.gateway.transport.http.HttpErrors;
+import io.bourse.gateway.transport.limits.LoginDelays;
 import io.bourse.gateway.transport.limits.Workers;
 import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.persistence.query.History;
@@ -218,7 +219,7 @@ final class ArchitectureTest {
         check(noClasses().that().resideInAnyPackage(gateway("api")).should()
             .dependOnClassesThat().haveSimpleName("Consent")
             .orShould().dependOnClassesThat().belongToAnyOf(Command.Propose.class, Command.Agree.class, Command.Strictly.class)
-            .orShould().dependOnClassesThat().belongToAnyOf(ProposedTerms.class)
+            .orShould().dependOnClassesThat().belongToAnyOf(ProposedTerms.class, LoginDelays.class)
             .orShould().callConstructorWhere(DescribedPredicate.describe("a market is defined",
                 call -> call.getTargetOwner().isEquivalentTo(OperatorRequests.InstrumentDefinition.class)))
             .orShould().callMethodWhere(DescribedPredicate.describe("a password is checked or replaced, or a session is opened",

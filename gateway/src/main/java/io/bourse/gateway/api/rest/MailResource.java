@@ -5,13 +5,13 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.UserRows.Preference.Language;
+import io.bourse.gateway.business.consent.PasswordChanges;
 import io.bourse.gateway.business.consent.PresentCredentials;
 import io.bourse.gateway.business.users.Mailboxes;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
-import io.bourse.gateway.transport.limits.LoginDelays;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.OrNull;
@@ -33,16 +33,16 @@ public final class MailResource {
 
     private final Registry registry;
     private final Users users;
-    private final LoginDelays loginDelays;
+    private final PasswordChanges passwords;
     private final boolean hasMail;
     private final PresentCredentials credentials;
 
     public MailResource(
-        final Registry registry, final Users users, final LoginDelays loginDelays, final PresentCredentials credentials,
+        final Registry registry, final Users users, final PasswordChanges passwords, final PresentCredentials credentials,
         final boolean hasMail) {
         this.registry = registry;
         this.users = users;
-        this.loginDelays = loginDelays;
+        this.passwords = passwords;
         this.hasMail = hasMail;
         this.credentials = credentials;
     }
@@ -96,9 +96,7 @@ public final class MailResource {
     private Done offerReset(final HttpCall call) {
         final String username = call.parameters().required("username");
         requireMail();
-        // Counted like wrong passwords, so that one client cannot have mails sent to all users.
-        loginDelays.onAttempt("mail " + username, call.request().network());
-        users.mailboxes().offerReset(users.mailboxes().username(username));
+        passwords.offerReset(call, username);
         return new Done("Sending Code If The User Has An Address");
     }
 

@@ -42,6 +42,12 @@ public final class PasswordChanges {
         authenticator.forgetUser(userId);
     }
 
+    /** Mails a code if the user has an address. It counts like a wrong password, so that no client can have all users mailed. */
+    public void offerReset(final UserRequest call, final String name) {
+        loginDelays.onAttempt("mail " + name, call.network());
+        users.mailboxes().offerReset(users.mailboxes().username(name));
+    }
+
     /** Returns the id of the user. A code replaces only the password, so the next login still needs the second factor. */
     public UUID reset(final UserRequest call, final String name, final Proof proof, final String code, final String password) {
         // Counted apart from logins, because a user who has forgotten the password has usually tried several.
