@@ -3,7 +3,6 @@ package io.bourse.gateway.api.binance;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
-import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.api.binance.CompatibleApi.Endpoint;
@@ -104,12 +103,11 @@ public final class FuturesOrderEndpoints {
         final OrderForm form = call.inSession(parameters.read(call.form(), call.instrument(catalogue)));
         return limits.counting(call.principal(), 1, () -> {
             final OrderResult result = onSide(form.side(), () -> orderEntry.order(call.accountId(), form).get());
-            final NewOrder terms = form.entered(result);
-            if (terms.timeInForce() == TimeInForce.FOK && result.status() == OrderStatus.EXPIRED) {
+            final OrderState order = OrderState.entered(form, result);
+            if (order.terms().timeInForce() == TimeInForce.FOK && order.status() == OrderStatus.EXPIRED) {
                 return rejection(FuturesCode.NOT_FILLED.error(
                     "Due to the order could not be filled immediately, the FOK order has been rejected."));
             }
-            final OrderState order = OrderState.entered(form.instrument().instrumentId(), form.side(), terms, result);
             return HttpAnswer.ok(text(order, parameters == FuturesOrderParameters.ALGO));
         });
     }

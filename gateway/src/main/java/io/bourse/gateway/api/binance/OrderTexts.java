@@ -23,7 +23,7 @@ final class OrderTexts {
     /** A new order in the requested kind of answer: ACK, RESULT, or FULL for null. */
     static Map<String, Object> created(final String kind, final OrderForm form, final OrderResult result) {
         final Instrument instrument = form.instrument();
-        final OrderState order = OrderState.entered(instrument.instrumentId(), form.side(), form.entered(result), result);
+        final OrderState order = OrderState.entered(form, result);
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(result.timestampNs());
         final Map<String, Object> answer = Json.object(
             "symbol", MarketEndpoints.symbol(instrument), "orderId", result.orderId(), "orderListId", -1,

@@ -7,6 +7,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.trading.orders.OrderForm;
+import io.bourse.gateway.trading.reports.OrderState;
 import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.request.OrMissing;
 import io.bourse.gateway.transport.request.OrNull;
@@ -45,12 +46,13 @@ final class OrderAnswers {
         String executedQuoteQuantity, String remainingQuantity, long timestamp, List<Fill> fills) {
 
         static State of(
-            final String status, final HttpCall call, final Instrument instrument, final Side side, final OrderResult result) {
-            return new State(status, Long.toString(result.orderId()), call.principal().userId(), instrument.symbol(),
-                side.name(), result.status().name(), instrument.quantityText(result.executedLots()),
-                instrument.quoteText(result.executedQuote()), instrument.quantityText(result.remainingLots()),
-                TimeUnit.NANOSECONDS.toMillis(result.timestampNs()),
-                result.fills().stream().map(fill -> Fill.of(instrument, side, fill)).toList());
+            final String status, final HttpCall call, final Instrument instrument, final OrderState order,
+            final List<Outcome.Fill> fills) {
+            return new State(status, Long.toString(order.orderId()), call.principal().userId(), instrument.symbol(),
+                order.side().name(), order.status().name(), instrument.quantityText(order.executedLots()),
+                instrument.quoteText(order.executedQuote()), instrument.quantityText(order.remainingLots()),
+                TimeUnit.NANOSECONDS.toMillis(order.updatedNs()),
+                fills.stream().map(fill -> Fill.of(instrument, order.side(), fill)).toList());
         }
     }
 
@@ -68,12 +70,13 @@ final class OrderAnswers {
         String timeInForce) implements OfEntry {
 
         static Entered of(final String status, final HttpCall call, final OrderForm form, final OrderResult result) {
-            final NewOrder order = form.order();
-            final boolean isPriced = order.entry().pricing() != Pricing.FIXED && result.priceTicks() != 0;
-            return new Entered(State.of(status, call, form.instrument(), form.side(), result),
+            final OrderState order = OrderState.entered(form, result);
+            final NewOrder terms = order.terms();
+            final boolean isPriced = terms.entry().pricing() != Pricing.FIXED && result.priceTicks() != 0;
+            return new Entered(State.of(status, call, form.instrument(), order, result.fills()),
                 order.clientOrderId().isEmpty() ? null : order.clientOrderId(),
-                isPriced ? form.instrument().priceText(result.priceTicks()) : null, order.type().name(),
-                order.timeInForce().name());
+                isPriced ? form.instrument().priceText(order.priceTicks()) : null, terms.type().name(),
+                terms.timeInForce().name());
         }
     }
 

@@ -7,6 +7,7 @@ import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.trading.orders.OrderForm;
+import io.bourse.gateway.trading.reports.OrderState;
 import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
@@ -79,9 +80,9 @@ public final class OrderListResource {
         final List<Listed> orders = new ArrayList<>();
         for (int i = 0; i < forms.size(); i++) {
             final OrderForm form = forms.get(i);
-            final String clientOrderId = form.order().clientOrderId();
-            orders.add(new Listed(Long.toString(result.listedOrderId(i)), clientOrderId.isEmpty() ? null : clientOrderId,
-                form.side().name(), form.order().type().name(), i == 0 ? result.status().name() : "NEW"));
+            final OrderState order = OrderState.entered(form, i == 0 ? result : result.listed(i, form.order().quantityLots()));
+            orders.add(new Listed(Long.toString(order.orderId()), order.clientOrderId().isEmpty() ? null : order.clientOrderId(),
+                order.side().name(), order.terms().type().name(), order.status().name()));
         }
         return new Entered("Created Order List", Long.toString(result.listedOrderId(forms.size() - 1)), clientListId,
             type.name(),

@@ -16,6 +16,7 @@ import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.gateway.trading.orders.PastOrders;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
+import io.bourse.gateway.trading.reports.OrderState;
 import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
@@ -125,10 +126,10 @@ public final class OrderResource {
             .amendOrder(call.principal().accountId(), id.orderId(), id.clientOrderId(), priceTicks, quantityLots);
         return () -> {
             final Outcome outcome = awaitOk(command);
-            final Outcome.Change change = outcome.change().orElseThrow();
+            final OrderState order = OrderState.amended(instrument.instrumentId(), side, outcome);
             // A quantity that is already executed closes the order, which keeps its terms.
-            return new Amended(State.of("Amended Order", call, instrument, side, outcome.order()),
-                instrument.priceText(change.priceTicks()), instrument.quantityText(change.quantityLots()));
+            return new Amended(State.of("Amended Order", call, instrument, order, outcome.fills()),
+                instrument.priceText(order.priceTicks()), instrument.quantityText(order.quantityLots()));
         };
     }
 

@@ -7,6 +7,7 @@ import io.bourse.client.cluster.NewOrderBuilder;
 import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.engine.OrderRules;
+import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.OrderStatus;
@@ -20,6 +21,8 @@ import java.util.List;
 
 /** An order at one moment, from which both reports and responses are formatted. It does not change once it has been returned. */
 public final class OrderState {
+    private static final long UNKNOWN = -1;
+
     /** The order as it was entered or looked up. Only its lasting terms are read from there. */
     private final OpenOrder entry;
     private final boolean isImplied;
@@ -39,6 +42,9 @@ public final class OrderState {
 
     /** Null while the order is open. */
     private OrderStatus endStatus;
+
+    /** The open quantity in the result of a command, which does not say why the rest is gone. */
+    private long resultLots = UNKNOWN;
 
     private OrderState(final OpenOrder entry, final long newestReport, final boolean isImplied) {
         this.entry = entry;
@@ -105,9 +111,10 @@ public final class OrderState {
     }
 
     /** An order after the command that has entered it. The engine may have set its price, or cut it to the position. */
-    public static OrderState entered(final int instrumentId, final Side side, final NewOrder terms, final OrderResult result) {
-        final OrderState state =
-            of(new OpenOrder(result.orderId(), instrumentId, side, terms, 0, 0, 0, 0, result.timestampNs(), 0, false));
+    public static OrderState entered(final OrderForm form, final OrderResult result) {
+        final NewOrder terms = form.entered(result);
+        final OrderState state = of(new OpenOrder(
+            result.orderId(), form.instrument().instrumentId(), form.side(), terms, 0, 0, 0, 0, result.timestampNs(), 0, false));
         state.take(result);
         if (result.priceTicks() != 0) {
             state.priceTicks = result.priceTicks();
@@ -116,6 +123,11 @@ public final class OrderState {
             state.quantityLots = result.executedLots() + result.remainingLots();
         }
         return state;
+    }
+
+    /** An order after an amend, as far as the outcome implies it. */
+    public static OrderState amended(final int instrumentId, final Side side, final Outcome outcome) {
+        return implied(outcome.order().orderId(), instrumentId, side, "", 0).answered(outcome);
     }
 
     /** The state after an amend or a cancel of this order. */
@@ -147,6 +159,7 @@ public final class OrderState {
         final boolean isOpen = result.status() == OrderStatus.NEW || result.status() == OrderStatus.PARTIALLY_FILLED;
         executedLots = result.executedLots();
         executedQuote = result.executedQuote();
+        resultLots = result.remainingLots();
         updatedNs = result.timestampNs();
         endStatus = isOpen ? null : result.status();
     }
@@ -296,7 +309,7 @@ public final class OrderState {
 
     /** The quantity that is open, or was open at the end of the order. */
     public long remainingLots() {
-        return Math.max(0, netLots() - executedLots);
+        return resultLots == UNKNOWN ? Math.max(0, netLots() - executedLots) : resultLots;
     }
 
     /** Whether it trades for an amount of money. Such an order ends with the command that enters it. */
