@@ -33,8 +33,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MarketDataAgentTest {
-    /** Time for a delayed agent to detect a write conflict and enter standby. */
-    private static final long STANDBY_NS = 2_000_000_000L;
     private static final long START_MS = 1_760_000_040_000L;
 
     @TempDir
@@ -203,7 +201,7 @@ class MarketDataAgentTest {
         awaitApplied();
         marketData.close();
         redis.command("FLUSHALL");
-        marketData = RunningMarketData.late(stream, redis.url(), new Object());
+        marketData = RunningMarketData.late(stream, redis.url());
         final long[] shown = new long[1];
         await("written again", () -> (shown[0] = reader.appliedEventSequence()) > 0);
         assertEquals(stream.eventSequence(), shown[0]);
@@ -414,18 +412,8 @@ class MarketDataAgentTest {
         awaitApplied();
         commands(100);
         joinAndAwaitBook();
-        final Object gate = new Object();
         awaitApplied();
-        try (RunningMarketData second = RunningMarketData.late(stream, redis.url(), gate)) {
-            // Continue until the second agent has started and detected the first agent's writes.
-            final long busyUntilNs = System.nanoTime() + STANDBY_NS;
-            while (System.nanoTime() - busyUntilNs < 0) {
-                // An agent that had an event before Redis would become the writer.
-                synchronized (gate) {
-                    commands(10);
-                    awaitApplied();
-                }
-            }
+        try (RunningMarketData second = RunningMarketData.standby(stream, redis.url(), () -> commands(10))) {
             joinAndAwaitBook();
             final int before = replica.reconnects();
             // An idle stream must not cause a takeover while the active agent is alive.

@@ -8,6 +8,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
@@ -29,9 +30,23 @@ final class RunningMarketData implements AutoCloseable {
         this(stream, stream, redisUrl, database);
     }
 
-    /** Starts an agent that receives events late, and none while the monitor of {@code gate} is held. */
-    static RunningMarketData late(final TestStream stream, final String redisUrl, final Object gate) {
-        return new RunningMarketData(stream, (from, handler) -> new LateFeed(stream.open(from, handler), gate), redisUrl, null);
+    /** Starts an agent that receives events late. */
+    static RunningMarketData late(final TestStream stream, final String redisUrl) {
+        return new RunningMarketData(stream, (from, handler) -> new LateFeed(stream.open(from, handler)), redisUrl, null);
+    }
+
+    /** Starts a second agent, lets the first one write, and returns when the second has noticed that and stands by. */
+    static RunningMarketData standby(final TestStream stream, final String redisUrl, final Runnable write) {
+        final CompletableFuture<StandbyFeed> opened = new CompletableFuture<>();
+        final RunningMarketData second = new RunningMarketData(stream, (from, handler) -> {
+            final StandbyFeed feed = new StandbyFeed(stream.open(from, handler));
+            opened.complete(feed);
+            return feed;
+        }, redisUrl, null);
+        Await.await("the second agent has read Redis", opened::isDone);
+        write.run();
+        Await.await("the second agent stands by", () -> opened.join().hasStoodBy);
+        return second;
     }
 
     private RunningMarketData(
@@ -57,26 +72,20 @@ final class RunningMarketData implements AutoCloseable {
         assertEquals(0, errors.size(), () -> errors.toString());
     }
 
-    private static final class LateFeed implements EventSource {
+    /** Delivers the events of another feed only when they are due. */
+    private abstract static class HeldFeed implements EventSource {
         private final EventSource feed;
-        private final Object gate;
-        private long polledNs = System.nanoTime();
 
-        private LateFeed(final EventSource feed, final Object gate) {
-            this.gate = gate;
+        private HeldFeed(final EventSource feed) {
             this.feed = feed;
         }
 
+        /** Is called once for each poll. */
+        abstract boolean letsThrough();
+
         @Override
         public int poll(final int limit) {
-            final long nowNs = System.nanoTime();
-            if (nowNs - polledNs < LATE_NS) {
-                return 0;
-            }
-            polledNs = nowNs;
-            synchronized (gate) {
-                return feed.poll(limit);
-            }
+            return letsThrough() ? feed.poll(limit) : 0;
         }
 
         @Override
@@ -92,6 +101,46 @@ final class RunningMarketData implements AutoCloseable {
         @Override
         public void close() {
             feed.close();
+        }
+    }
+
+    private static final class LateFeed extends HeldFeed {
+        private long polledNs = System.nanoTime();
+
+        private LateFeed(final EventSource feed) {
+            super(feed);
+        }
+
+        @Override
+        boolean letsThrough() {
+            final long nowNs = System.nanoTime();
+            if (nowNs - polledNs < LATE_NS) {
+                return false;
+            }
+            polledNs = nowNs;
+            return true;
+        }
+    }
+
+    /** An agent with the same events as the writer would go on writing too. Only a writer confirms before each poll. */
+    private static final class StandbyFeed extends HeldFeed {
+        private boolean isConfirmed;
+        private volatile boolean hasStoodBy;
+
+        private StandbyFeed(final EventSource feed) {
+            super(feed);
+        }
+
+        @Override
+        public void confirm(final long nextPosition) {
+            isConfirmed = true;
+        }
+
+        @Override
+        boolean letsThrough() {
+            hasStoodBy |= !isConfirmed;
+            isConfirmed = false;
+            return hasStoodBy;
         }
     }
 }
