@@ -24,8 +24,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class FailoverCommandTest {
     private final StringWriter out = new StringWriter();
 
+    /** Its exchange is under load for minutes. Beside the simulator, neither of them would end in time. */
     @Test
     @Tag("slow")
+    @Tag("alone")
     void shouldSeeTheTimeoutOfACrashAndNoLossInPlannedEvents(@TempDir final Path folder) throws IOException {
         final Path plot = folder.resolve("failover.svg");
         assertEquals(0, run("failover", "--runs=1", "--json", "--script=../../bourse", "--plot=" + plot), out::toString);
