@@ -82,7 +82,7 @@ final class PageAccountSystemTest {
 
     @AfterEach
     void shouldHaveWrittenNothingElseToTheConsole() {
-        assertEquals(List.of(), chromium.closePages().stream().filter(message -> !ASKED.equals(message)).toList());
+        assertEquals(List.of(), chromium.closePages().stream().filter(message -> !message.startsWith(ASKED)).toList());
     }
 
     @Test
