@@ -148,10 +148,18 @@ public final class MeasuredExchange implements AutoCloseable {
             residentBytes(process) + process.children().mapToLong(MeasuredExchange::residentBytes).sum()).max().orElse(0);
     }
 
+    /** Also stops the exchange in an interrupted thread, which could not wait for that otherwise. */
     @Override
     public void close() {
         Runtime.getRuntime().removeShutdownHook(stopAtExit);
-        stop();
+        final boolean isInterrupted = Thread.interrupted();
+        try {
+            stop();
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     public static void await(final String what, final BooleanSupplier condition) {
