@@ -37,6 +37,7 @@ final class MemberCareSystemTest {
     /** It takes a few seconds. The limit leaves room for a split vote and for other load on the machine. */
     private static final Duration RESTART_LIMIT = Duration.ofSeconds(30);
     private static final long MEGABYTE = 1024 * 1024;
+    private static final String SECOND_SEGMENT_OF_EVENTS = "0-" + 16 * MEGABYTE + ".rec";
     private static final String[] TIGHT = {"--no-restart", "--no-demo", "--snapshot-log-length=4", "--log-history=0",
         "--event-history=0", "--housekeeping-interval=1"};
     /** Segments of 16 MB: four to six for snapshots of any size, two to four for the log, one or two for events. */
@@ -50,7 +51,10 @@ final class MemberCareSystemTest {
                 LogFiller filler = new LogFiller(exchange.data(), exchange.clusterPortBase(), 3)) {
                 floor.awaitAcknowledgements(50);
                 exchange.kill("persistence");
-                filler.fill(90_000);
+                // Only full segments are removed, and the events fill theirs later than the log.
+                while (!Files.exists(archive(exchange, 0).resolve(SECOND_SEGMENT_OF_EVENTS))) {
+                    filler.fill(10_000);
+                }
                 for (int member = 0; member < 3; member++) {
                     final int id = member;
                     Await.until("member " + id + " to remove log", PATIENCE, () -> firstSegments(exchange, id) <= 1);
@@ -78,7 +82,7 @@ final class MemberCareSystemTest {
                     Await.until("the archive of member " + id + " to be small", PATIENCE,
                         () -> archiveLength(exchange, id) <= ARCHIVE_LENGTH_MAX);
                 }
-                Figures.note("180 MB of log and 40 MB of events: archive of a member at most " + longest / MEGABYTE +
+                Figures.note("under steady load: archive of a member at most " + longest / MEGABYTE +
                     " MB, in the end at most " + ARCHIVE_LENGTH_MAX / MEGABYTE);
                 floor.check("after a purge, a replacement, a repair and the death of a leader");
 
@@ -110,7 +114,9 @@ final class MemberCareSystemTest {
         floor.awaitAcknowledgements(20);
         exchange.command("replace", lost.substring("member-".length())).ok();
         floor.awaitAcknowledgements(20);
-        repair(exchange, ClusterStatus.leader(exchange).equals("member-0") ? "2" : "0");
+        // A command asks the members in turn, so it meets the dead one before the leader.
+        exchange.command("handover", "--to", "2").ok();
+        repair(exchange, "0");
         floor.awaitAcknowledgements(20);
         killAndStart(exchange, ClusterStatus.leader(exchange));
         floor.awaitAcknowledgements(20);

@@ -51,7 +51,9 @@ final class SnapshotWait {
     static SnapshotWait request(final DataFolder folder) {
         RunFile.require(folder);
         final SnapshotWait wait = of(folder);
+        // The files of a member that has just died still look alive, and a request to it would wait and then fail.
         final boolean isRequested = Processes.await(() -> IntStream.range(0, wait.memberCount)
+            .filter(member -> wait.members.apply(member).isPresent())
             .anyMatch(member -> ClusterNode.snapshot(folder.member(member))), REQUEST_MS_MAX);
         if (!isRequested) {
             throw new StartupException(
