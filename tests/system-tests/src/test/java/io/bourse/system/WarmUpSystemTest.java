@@ -19,9 +19,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Restarted roles have compiled their order path when they serve, although nobody sends an order to this exchange. */
+/**
+ * Restarted roles have compiled their order path when they serve, although nobody sends an order to this exchange. A warm-up has
+ * a time limit, so it gets that far only while no other test takes the cores.
+ */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Tag("alone")
 @Order(ExchangeProcess.MANY_PROCESSES)
 final class WarmUpSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
