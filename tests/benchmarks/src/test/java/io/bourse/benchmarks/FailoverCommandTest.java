@@ -24,8 +24,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class FailoverCommandTest {
     private final StringWriter out = new StringWriter();
 
-    /** Its exchange is under load for minutes. Beside the simulator, neither of them would end in time. */
+    /**
+     * Its exchange is under load for minutes, and six roles warm up meanwhile. Beside the simulator, neither of them would end
+     * in time.
+     */
     @Test
+    @Timeout(1200)
     @Tag("slow")
     @Tag("alone")
     void shouldSeeTheTimeoutOfACrashAndNoLossInPlannedEvents(@TempDir final Path folder) throws IOException {
