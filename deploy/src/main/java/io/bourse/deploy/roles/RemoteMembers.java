@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -32,6 +33,8 @@ public final class RemoteMembers {
     private static final int TIMEOUT_MS = 600_000;
     /** Time in which an election that is in progress should end. */
     private static final long ELECTION_TIMEOUT_MS = 15_000;
+    /** Time in which a member that is restarting should take part again. It does not respond while it warms up. */
+    private static final long START_TIMEOUT_MS = 90_000;
 
     private final Progress progress = new Progress(System.out);
     private final ClusterEndpoints endpoints;
@@ -205,7 +208,7 @@ public final class RemoteMembers {
     /** Checks that the cluster does not need a member, its votes, or the log entries that it has acknowledged. */
     public void requireOthersActive(final int member) {
         members().filter(other -> other != member).forEach(other -> {
-            if (!Processes.await(() -> state(other).filter(MemberState::isActive).isPresent(), ELECTION_TIMEOUT_MS)) {
+            if (!awaitStart(other, MemberState::isActive)) {
                 throw new StartupException("member " + member + " was not changed, because member " + other + " at "
                     + endpoints.controlAddress(other) + " is not active; start or repair that one first");
             }
@@ -232,8 +235,18 @@ public final class RemoteMembers {
 
     private MemberState awaitState(final int member) {
         requireMember(member);
-        Processes.await(() -> state(member).isPresent(), ELECTION_TIMEOUT_MS);
+        awaitStart(member, state -> true);
         return call(member, ControlPort.Action.STATE, ControlPort.HANDSHAKE_TIMEOUT_MS, MemberState::read);
+    }
+
+    /** Returns whether the member has reached the state in time. */
+    private boolean awaitStart(final int member, final Predicate<MemberState> condition) {
+        final BooleanSupplier isReached = () -> state(member).filter(condition).isPresent();
+        if (isReached.getAsBoolean()) {
+            return true;
+        }
+        progress.step("waiting up to " + START_TIMEOUT_MS / 1000 + " s for member " + member + ", which may be starting");
+        return Processes.await(isReached, START_TIMEOUT_MS);
     }
 
     private boolean refusesKey(final int member) {

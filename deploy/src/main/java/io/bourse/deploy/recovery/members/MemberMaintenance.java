@@ -117,7 +117,9 @@ final class MemberMaintenance {
 
     private void requireActive(final List<Integer> members, final String why) {
         for (final int member : members) {
-            if (!Processes.await(() -> isActive(member), ACTIVE_TIMEOUT_MS / 4)) {
+            // A member that runs may still be warming up.
+            final boolean isRunning = cluster.role(name(member)).process().isPresent();
+            if (!Processes.await(() -> isActive(member), isRunning ? ACTIVE_TIMEOUT_MS : ACTIVE_TIMEOUT_MS / 4)) {
                 throw new StartupException(name(member) + " does not take part in the cluster, and " + why
                     + "; ./bourse cluster start " + member + " --data " + folder.root() + " starts it");
             }
