@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Tag("slow")
 @Tag("alone")
+@ResourceLock(Hosts.MACHINE)
 @Order(ExchangeProcess.MANY_PROCESSES)
 final class WarmUpSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
