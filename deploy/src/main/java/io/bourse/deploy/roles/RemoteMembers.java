@@ -32,7 +32,7 @@ public final class RemoteMembers {
     /** Time limit for a command and for the start that follows it. */
     private static final int TIMEOUT_MS = 600_000;
     /** Time in which an election that is in progress should end. */
-    private static final long ELECTION_TIMEOUT_MS = 15_000;
+    private static final long ELECTION_TIMEOUT_MS = 60_000;
     /** Time in which a member that is restarting should take part again. It does not respond while it warms up. */
     private static final long START_TIMEOUT_MS = 90_000;
 
@@ -279,7 +279,7 @@ public final class RemoteMembers {
             leader[0] = members().filter(member -> state(member).filter(MemberState::isLeader).filter(condition).isPresent())
                 .findFirst().orElse(-1);
             return leader[0] >= 0;
-        }, 4 * ELECTION_TIMEOUT_MS)) {
+        }, ELECTION_TIMEOUT_MS)) {
             throw new StartupException("no member leads; see bourse status, and docs/operate/runbooks.md#lost-quorum");
         }
         return leader[0];
