@@ -4,11 +4,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.PendingWriteQueue;
-import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.HttpResponse;
 
 /**
- * Holds the frames of a connection until this handler is removed after the handshake. They count as unread by the client, so the
- * limit for a slow reader bounds them.
+ * Lets only the response to the handshake pass. All frames, also those that an {@link UpdateBatch} has encoded, wait until this
+ * handler is removed. They count as unread by the client, so the limit for a slow reader bounds them.
  */
 final class HeldFrames extends ChannelOutboundHandlerAdapter {
     private PendingWriteQueue frames;
@@ -20,10 +20,10 @@ final class HeldFrames extends ChannelOutboundHandlerAdapter {
 
     @Override
     public void write(final ChannelHandlerContext ctx, final Object message, final ChannelPromise promise) {
-        if (message instanceof WebSocketFrame) {
-            frames.add(message, promise.unvoid());
-        } else {
+        if (message instanceof HttpResponse) {
             ctx.write(message, promise);
+        } else {
+            frames.add(message, promise.unvoid());
         }
     }
 

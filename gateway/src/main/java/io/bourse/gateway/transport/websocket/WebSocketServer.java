@@ -190,11 +190,13 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
         new WebSocketServerHandshaker13(null, null, CONFIG)
             .handshake(channel, upgrade, EmptyHttpHeaders.INSTANCE, channel.newPromise())
             .addListener(future -> {
-                if (!future.isSuccess()) {
+                if (future.isSuccess()) {
+                    // Only now is the encoder of HTTP gone, which would refuse encoded frames.
+                    channel.pipeline().remove(held);
+                } else {
                     channel.close();
                 }
             });
-        channel.pipeline().remove(held);
         // A drain may have told the connection while it was still one of HTTP.
         DrainStep.toldTo(channel).ifPresent(session::onDrainStep);
     }

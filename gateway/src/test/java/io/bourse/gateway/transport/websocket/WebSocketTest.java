@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -54,7 +55,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 public class WebSocketTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DEPTH = "{\"method\":\"SUBSCRIBE\",\"params\":[\"depth.A_Q\"],\"id\":1}";
+    /** Its subscription completes when the test says so. That of a listen key takes a query of the cluster. */
+    private static final String SLOW_STREAM = "slow";
 
+    private final CompletableFuture<Void> slowSubscription = new CompletableFuture<>();
     private EventLoops loops;
     private StreamHub hub;
     private HttpServer server;
@@ -81,7 +85,25 @@ public class WebSocketTest {
     private List<Streams> streams(final Catalogue catalogue) {
         final Wiring wiring = Wiring.withoutBackends(catalogue, null, null);
         final PolledStreams polled = new PolledStreams(hub, null);
-        return List.of(new NativeStreams(catalogue, null, polled, null), wiring.compatibleStreams(hub, polled, null));
+        return List.of(new NativeStreams(catalogue, null, polled, null), wiring.compatibleStreams(hub, polled, null),
+            new SlowStream());
+    }
+
+    private final class SlowStream implements Streams {
+        @Override
+        public boolean isName(final String name) {
+            return SLOW_STREAM.equals(name);
+        }
+
+        @Override
+        public String canonical(final String name) {
+            return name;
+        }
+
+        @Override
+        public CompletableFuture<Void> subscribe(final String name, final Subscriber subscriber) {
+            return slowSubscription;
+        }
     }
 
     /** Defines the market A_Q. */
@@ -114,6 +136,26 @@ public class WebSocketTest {
             assertEquals("{\"result\":null,\"id\":null}", client.awaitReply().toString());
             client.send("{\"method\":\"LIST\",\"id\":1.5}");
             assertEquals("{\"result\":[\"kline_1m.A_Q\"],\"id\":1.5}", client.awaitReply().toString());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/ws/aq@trade/", "/stream?streams=aq@trade/", "/stream?timeUnit=MICROSECOND&streams=aq@trade/"})
+    void shouldSendTheUpdatesThatCameDuringTheHandshakeAfterIt(final String target) throws Exception {
+        final CompletableFuture<WebSocketClient> opening =
+            CompletableFuture.supplyAsync(() -> new WebSocketClient(server.port(), target + SLOW_STREAM));
+        while (!hub.hasReaders("aq@trade") && !opening.isDone()) {
+            Thread.sleep(1);
+        }
+        hub.onUpdate("aq@trade", "{\"t\":1}");
+        loops.submit(() -> slowSubscription.complete(null)).sync();
+        hub.onUpdate("aq@trade", "{\"t\":2}");
+
+        try (WebSocketClient client = opening.get(15, TimeUnit.SECONDS)) {
+            for (int id = 1; id <= 2; id++) {
+                final JsonNode trade = target.startsWith("/ws") ? client.awaitReply() : client.awaitStream("aq@trade");
+                assertEquals(id, trade.path("t").asInt());
+            }
         }
     }
 

@@ -44,6 +44,7 @@ public final class Veteran extends ModelClient {
     private static final long CONFIRMATION_NS = TimeUnit.SECONDS.toNanos(7);
     /** These queries use the budget of a FIX connection for two and a half seconds. */
     private static final int FLOOD_COUNT = 1_250;
+    private static final int COMBINED_STREAM_COUNT = 3;
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Set<String> filledNames = new HashSet<>();
@@ -82,7 +83,7 @@ public final class Veteran extends ModelClient {
         host.threads().start(() -> {
             past.grow();
             Stream.<Runnable>of(this::reconnectByFix, this::withdrawQuotes, this::quoteOffTheTick, this::followBinanceStream,
-                    this::resumeAndListByBinary)
+                    this::resumeAndListByBinary, this::combineStreams)
                 .takeWhile(_ -> !scheduler.trace().hasViolations()).forEach(Runnable::run);
             fix.disconnect("it is done");
             past.cancelAll();
@@ -141,7 +142,7 @@ public final class Veteran extends ModelClient {
 
     private void followBinanceStream() {
         try (Line line = new Line(this)) {
-            final String listenKey = WebClient.bodyOf(line.keyed("POST", "/api/v3/userDataStream")).get("listenKey").asText();
+            final String listenKey = listenKey(line);
             final long firstStep = past.stepCount();
             // While the response travels, the gateway goes on reading the open orders in the background.
             try (HttpConnection socket = HttpConnection.webSocket(
@@ -180,6 +181,26 @@ public final class Veteran extends ModelClient {
                 return listener.isListed;
             });
         }
+    }
+
+    /** Its orders are still changing, so updates of the market arrive while the handshake waits for its user stream. */
+    private void combineStreams() {
+        try (Line line = new Line(this)) {
+            final String path = "/stream?streams=ethusdc@depth/" + listenKey(line);
+            for (int i = 0; i < COMBINED_STREAM_COUNT; i++) {
+                try (HttpConnection socket = HttpConnection.webSocket(world, witness, path)) {
+                    if (socket.receive(PROMPT_NS_MAX) == null) {
+                        witness.fail("has received nothing on its combined stream");
+                    }
+                }
+            }
+        } catch (final IOException lost) {
+            witness.fail("has lost its combined stream: " + lost.getMessage());
+        }
+    }
+
+    private static String listenKey(final Line line) throws IOException {
+        return WebClient.bodyOf(line.keyed("POST", "/api/v3/userDataStream")).get("listenKey").asText();
     }
 
     private List<Long> quotedPrices() {
