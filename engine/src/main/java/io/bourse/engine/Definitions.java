@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 import java.util.Arrays;
 
-/** Commands of the operator that define and remove assets and instruments, and set the rates of fee tiers. */
+/** Commands of the operator that define and remove assets and instruments. */
 final class Definitions {
     private static final int DECIMALS_MAX = 18;
 
@@ -109,25 +109,6 @@ final class Definitions {
         instruments.remove(instrument);
         result.subjectId = instrumentId;
         listener.onInstrumentRemoved(instrument);
-        return null;
-    }
-
-    RejectReason setFeeRates(
-        final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm, final CommandResult result) {
-        final Instrument instrument = instruments.get(instrumentId);
-        if (instrument == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
-        }
-        if (!Fees.isTier(feeTier) || !Fees.isMakerRate(makerFeePpm) || !Fees.isTakerRate(takerFeePpm)) {
-            return RejectReason.INVALID_SETTING;
-        }
-        if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, 1 << feeTier, makerFeePpm, takerFeePpm)) {
-            return RejectReason.UNFUNDED_REBATE;
-        }
-        instrument.makerFeesPpm[feeTier] = makerFeePpm;
-        instrument.takerFeesPpm[feeTier] = takerFeePpm;
-        result.subjectId = instrumentId;
-        listener.onFeeRatesChanged(instrumentId, feeTier, makerFeePpm, takerFeePpm);
         return null;
     }
 

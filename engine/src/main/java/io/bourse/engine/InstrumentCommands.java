@@ -117,6 +117,38 @@ final class InstrumentCommands implements DueTask {
         return null;
     }
 
+    RejectReason setFeeRates(
+        final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm, final CommandResult result) {
+        final Instrument instrument = instruments.get(instrumentId);
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (!Fees.isTier(feeTier) || !Fees.isMakerRate(makerFeePpm) || !Fees.isTakerRate(takerFeePpm)) {
+            return RejectReason.INVALID_SETTING;
+        }
+        if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, 1 << feeTier, makerFeePpm, takerFeePpm)) {
+            return RejectReason.UNFUNDED_REBATE;
+        }
+        instrument.makerFeesPpm[feeTier] = makerFeePpm;
+        instrument.takerFeesPpm[feeTier] = takerFeePpm;
+        result.subjectId = instrumentId;
+        listener.onFeeRatesChanged(instrumentId, feeTier, makerFeePpm, takerFeePpm);
+        if (feeTier == 0) {
+            repeatAnnouncement(instrument);
+        }
+        return null;
+    }
+
+    /** An announcement is reported with the present value of each rule that it keeps, so a new value makes that report wrong. */
+    private void repeatAnnouncement(final Instrument instrument) {
+        if (!rules.since(RuleLevel.V0_12)) {
+            return;
+        }
+        if (instrument.announcedChange() != null) {
+            listener.onInstrumentChanged(completeAnnounced(instrument), false);
+        }
+    }
+
     /** Applies the changes, ends the interruptions and publishes the indications that are due, by instrument id. */
     @Override
     public int runDue(final long nowNs, final int budget) {

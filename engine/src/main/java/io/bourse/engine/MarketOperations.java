@@ -86,7 +86,7 @@ public final class MarketOperations {
     public void setFeeRates(
         final CommandHeader header, final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
         cycle.begin(header);
-        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : definitions.setFeeRates(
+        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : instrumentCommands.setFeeRates(
             instrumentId, feeTier, makerFeePpm, takerFeePpm, result));
     }
 

@@ -113,6 +113,14 @@ abstract class MarketRulesCases {
     }
 
     @Test
+    void shouldShowNewFeesInAnAnnouncementThatKeepsThem() throws Exception {
+        ok(operate("rules", "tick_size=0.1 maker_fee_ppm=300 effective_time=" + (System.currentTimeMillis() + 3_600_000)));
+        ok(operate("fees", "fee_tier=0 maker_fee_ppm=100 taker_fee_ppm=700"));
+        await(() -> has("maker_fee_ppm=100 taker_fee_ppm=700", listed()));
+        await(() -> has("tick_size=0.1 maker_fee_ppm=300 taker_fee_ppm=700", listed().path("announced_rules")));
+    }
+
+    @Test
     void shouldChangeTheMaximumsWithinTheArithmeticAndNameTheBound() throws Exception {
         assertFields("max_price=9603838.83 max_quantity=960383.883", listed());
         assertRefusedRules("max_quantity=2000000",

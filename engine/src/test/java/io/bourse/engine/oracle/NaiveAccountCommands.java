@@ -165,30 +165,6 @@ final class NaiveAccountCommands {
         return null;
     }
 
-    RejectReason feeRates(final Command command, final NaiveResult result) {
-        if (command.accountId() != 0) {
-            return RejectReason.NOT_AUTHORISED;
-        }
-        final NaiveInstrument instrument = state.instrument(command.intField(0));
-        if (instrument == null) {
-            return RejectReason.UNKNOWN_INSTRUMENT;
-        }
-        final int tier = command.intField(1);
-        final int maker = command.intField(2);
-        final int taker = command.intField(3);
-        if (tier < 0 || tier >= NaiveInstrument.TIERS || !isMakerRate(maker) || !isTakerRate(taker)) {
-            return RejectReason.INVALID_SETTING;
-        }
-        if (state.hasRulesOf9() && instrument.losesMore(changed -> changed == tier, maker, taker)) {
-            return RejectReason.UNFUNDED_REBATE;
-        }
-        instrument.makerPpm[tier] = maker;
-        instrument.takerPpm[tier] = taker;
-        state.log.add(EventKind.FEE_RATES, instrument.id, tier, maker, taker);
-        result.subject = instrument.id;
-        return null;
-    }
-
     static boolean isMakerRate(final int ppm) {
         return ppm >= -REBATE_MAX && ppm <= PPM_MAX;
     }

@@ -241,7 +241,7 @@ final class NaiveEngine {
             case BLOCK_ACCOUNT -> accounts.blockAccount(command, result);
             case BLOCK_SESSION -> accounts.blockSession(command, result);
             case ACCOUNT_SETTINGS -> accounts.settings(command, result);
-            case FEE_RATES -> accounts.feeRates(command, result);
+            case FEE_RATES -> markets.feeRates(command, result);
             case TRANSFER -> transfers.transfer(command, assetCount(), result);
             case DEPOSIT -> transfers.deposit(command, assetCount(), result);
             case PLAY_MONEY -> state.hasRulesOf9() ? transfers.deposit(command, assetCount(), result) : RejectReason.MALFORMED;

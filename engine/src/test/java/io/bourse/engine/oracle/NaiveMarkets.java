@@ -181,6 +181,34 @@ final class NaiveMarkets {
         return null;
     }
 
+    RejectReason feeRates(final Command command, final NaiveResult result) {
+        if (command.accountId() != 0) {
+            return RejectReason.NOT_AUTHORISED;
+        }
+        final NaiveInstrument instrument = state.instrument(command.intField(0));
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        final int tier = command.intField(1);
+        final int maker = command.intField(2);
+        final int taker = command.intField(3);
+        if (tier < 0 || tier >= NaiveInstrument.TIERS || !NaiveAccountCommands.isMakerRate(maker) ||
+            !NaiveAccountCommands.isTakerRate(taker)) {
+            return RejectReason.INVALID_SETTING;
+        }
+        if (state.hasRulesOf9() && instrument.losesMore(changed -> changed == tier, maker, taker)) {
+            return RejectReason.UNFUNDED_REBATE;
+        }
+        instrument.makerPpm[tier] = maker;
+        instrument.takerPpm[tier] = taker;
+        state.log.add(EventKind.FEE_RATES, instrument.id, tier, maker, taker);
+        if (state.rules >= 12 && tier == 0 && instrument.change != null) {
+            log(instrument, instrument.change.field(1), 0, rules(instrument, instrument.change));
+        }
+        result.subject = instrument.id;
+        return null;
+    }
+
     private static boolean isIn(final long value, final long least, final long most) {
         return value >= least && value <= most;
     }
