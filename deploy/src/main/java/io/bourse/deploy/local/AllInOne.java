@@ -6,6 +6,7 @@ import io.bourse.config.ProfileOption;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.Readiness;
 import io.bourse.deploy.process.RestartedPart;
 import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
@@ -131,20 +132,21 @@ public final class AllInOne implements AutoCloseable {
 
     private void awaitServing() {
         final Supplier<HealthCheck.Health> health = () -> HealthCheck.of(settings.httpUrl());
-        if (!StartWait.await(() -> isServing(health.get()), health, SERVING_TIMEOUT_MS, progress::step)) {
+        final Readiness readiness = new Readiness();
+        if (!StartWait.await(() -> isReady(health.get(), readiness), health, SERVING_TIMEOUT_MS, progress::step)) {
             throw new StartupException("the gateway is not ready after " + progress.elapsedMs() / 1000 + " s; status: "
                 + health.get().text() + "; see " + settings.folder().log());
         }
         progress.step("the cluster has a leader, every part follows");
     }
 
-    private boolean isServing(final HealthCheck.Health health) {
+    private boolean isReady(final HealthCheck.Health health, final Readiness readiness) {
         if (health.text().contains(KindOfExchange.REFUSAL)) {
             // The members know better than the mark.
             settings.folder().markIdentity(Optional.of(Identity.SIGNED));
             throw new StartupException(KindOfExchange.REFUSAL);
         }
-        return health.isServing();
+        return readiness.isReachedBy(List.of(health));
     }
 
     /** Addresses of PostgreSQL and Redis; a port is 0 until its server has started. */

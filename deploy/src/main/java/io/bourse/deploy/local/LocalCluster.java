@@ -9,6 +9,7 @@ import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.process.LogTail;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.Readiness;
 import io.bourse.deploy.process.RoleExit;
 import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
@@ -66,7 +67,8 @@ public final class LocalCluster {
         want(others);
         missing.addAll(others);
         missing.forEach(role -> awaitStart(role(role.name())));
-        final boolean isReady = StartWait.await(() -> isReady(settings) || firstFailed().isPresent(),
+        final Readiness readiness = new Readiness();
+        final boolean isReady = StartWait.await(() -> isReady(settings, readiness) || firstFailed().isPresent(),
             () -> HealthCheck.of(settings.httpUrl()), READY_TIMEOUT_MS, progress::step);
         firstFailed().ifPresent(dead -> {
             throw new StartupException(dead.name() + " ended; last output: " + LogTail.of(dead.logFile(), 5)
@@ -95,8 +97,8 @@ public final class LocalCluster {
         });
     }
 
-    private boolean isReady(final Settings settings) {
-        return RunFile.read(folder).isPresent() && HealthCheck.areServing(settings.httpUrls());
+    private boolean isReady(final Settings settings, final Readiness readiness) {
+        return RunFile.read(folder).isPresent() && readiness.isReachedAt(settings.httpUrls());
     }
 
     /**

@@ -14,7 +14,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Collectors;
 
 /** Client of the gateway's health endpoint. */
@@ -39,11 +38,6 @@ public final class HealthCheck {
     }
 
     private HealthCheck() {
-    }
-
-    /** Whether every gateway serves requests now. */
-    public static boolean areServing(final List<String> httpUrls) {
-        return httpUrls.stream().allMatch(url -> of(url).isServing());
     }
 
     /** Sends one request. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.gateway.business.users.WrongMasterKeyException;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
 public final class StartWait {
     /** Checks of the progress per timeout. */
     private static final int CHECKS = 18;
-    private static final List<String> CONSUMERS = List.of("persistence", "market_data");
 
     private StartWait() {
     }
@@ -38,7 +36,7 @@ public final class StartWait {
             if (answer.path("reason").asText().startsWith(WrongMasterKeyException.CAUSE)) {
                 throw new StartupException(answer.path("reason").asText());
             }
-            for (final String consumer : CONSUMERS) {
+            for (final String consumer : Readiness.CONSUMERS) {
                 final long sequence = answer.path(consumer).path("event_sequence").asLong();
                 final boolean isStale = "stale".equals(answer.path(consumer).path("status").asText());
                 if (isStale && sequence > reached.getOrDefault(consumer, 0L)) {

@@ -10,6 +10,7 @@ import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.Readiness;
 import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleConfiguration;
@@ -107,7 +108,8 @@ final class MemberMaintenance {
     }
 
     private void awaitGateways() {
-        final boolean areServing = StartWait.await(() -> HealthCheck.areServing(settings.httpUrls()),
+        final Readiness readiness = new Readiness();
+        final boolean areServing = StartWait.await(() -> readiness.isReachedAt(settings.httpUrls()),
             () -> HealthCheck.of(settings.httpUrl()), ACTIVE_TIMEOUT_MS, progress::step);
         if (!areServing) {
             throw new StartupException("not every gateway serves after " + ACTIVE_TIMEOUT_MS / 1000 + " s; the first one says: "
