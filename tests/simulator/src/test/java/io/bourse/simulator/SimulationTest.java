@@ -34,6 +34,7 @@ final class SimulationTest {
     private static final long BITCOIN_SEED = 2;
     private static final long LATE_POSITIONS_SEED = 220_711_642_604_069L;
     private static final long OVERTAKEN_LOGON_SEED = 677_604_245_661L;
+    private static final long EARLY_REORGANISATION_SEED = 215_697_135_110_067L;
     private static final Simulator SIMULATOR = Simulator.load(Subject.PROTOCOLS, Map.of());
 
     @Test
@@ -78,6 +79,13 @@ final class SimulationTest {
         assertTrue(((Map<?, ?>) runWallet(simulator, WALLET_FAULTS, EVM_SEED, BITCOIN_SEED).json().get("counts")).keySet()
             .containsAll(List.of("chain evm", "chain bitcoin", "payment SETTLED")));
         assertEquals(simulator.run(EVM_SEED, 5, null).traceHash(), simulator.run(EVM_SEED, 5, null).traceHash());
+    }
+
+    /** This run chooses a reorganisation that is deeper than the new chain is long. */
+    @Test
+    @Tag("slow")
+    void shouldKeepTheGenesisBlock() {
+        assertEquals(List.of(), Simulator.load(Subject.WALLET, Map.of()).run(EARLY_REORGANISATION_SEED, 2, null).violations());
     }
 
     private static Campaign runWallet(final Simulator simulator, final int faultCount, final long... seeds) {

@@ -80,8 +80,7 @@ final class WalletFaults {
             case EXCHANGE_RESTORED -> restoreExchange();
             case EXCHANGE_FAULT -> !active.contains(WalletFault.EXCHANGE_RESTORED) && world.exchange().injectFault() ? OVER
                 : Optional.empty();
-            case REORGANISATION ->
-                once(() -> node.reorganise(scheduler.random().nextInt(1, Setup.CONFIRMATIONS), id -> scheduler.chance(0.7)));
+            case REORGANISATION -> reorganise(scheduler.random().nextInt(1, Setup.CONFIRMATIONS));
             case DEPOSIT_LEAVES -> withholdDeposit();
             case MEMPOOL_LOST -> once(node::evict);
             case FEES_RISE -> change(node::setFeeFactor, scheduler.pick(List.of(2, 5, 50)), 1);
@@ -140,6 +139,11 @@ final class WalletFaults {
             world.use(world.exchange().restore(backup));
             people.resumeAfterRestore();
         });
+    }
+
+    /** No chain replaces its genesis block. */
+    private Optional<Runnable> reorganise(final int depth) {
+        return depth > node.height() ? Optional.empty() : once(() -> node.reorganise(depth, id -> scheduler.chance(0.7)));
     }
 
     /** A Bitcoin payment may have been signed for the coin, so that always returns. */
