@@ -15,7 +15,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Compares the latency of a healthy client with and without abuse. It needs an idle machine, and runs only when it is named. */
 class AbuseBenchmark {
     private static final int WARM_UP_ROUNDS = 5;
-    private static final int ROUNDS = 10;
+    /** With fewer rounds, a handful of slow requests would decide the 99th percentile. */
+    private static final int ROUNDS = 50;
 
     @Test
     void shouldAtMostDoubleTheLatencyOfAHealthyClient() throws Exception {
