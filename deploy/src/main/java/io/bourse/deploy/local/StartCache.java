@@ -16,6 +16,7 @@ import picocli.CommandLine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ public final class StartCache implements AutoCloseable {
             return () -> { };
         }
         try {
-            return begin(Path.of(file), List.of("nice", "-n", "19"));
+            return begin(Path.of(file), List.of("nice", "-n", "19"), Redirect.DISCARD);
         } catch (final IOException e) {
             LOGGER.warn("no cache for faster starts: {}", e.toString());
             return () -> { };
@@ -66,16 +67,17 @@ public final class StartCache implements AutoCloseable {
     }
 
     /**
-     * Creates a cache for the class path of this process, and waits for it. The file is missing if that fails. This uses the
-     * usual priority, because at the lowest one the exchange misses its timeouts on a busy machine.
+     * Creates a cache for the class path of this process, and waits for it. A failure leaves no file, and is told on stderr.
+     * This uses the usual priority, because at the lowest one the exchange misses its timeouts on a busy machine.
      */
     public static void make(final Path cache) throws IOException {
-        try (StartCache making = begin(cache, List.of())) {
+        try (StartCache making = begin(cache, List.of(), Redirect.INHERIT)) {
             making.finished.join();
         }
     }
 
-    private static StartCache begin(final Path cache, final List<String> commandPrefix) throws IOException {
+    private static StartCache begin(final Path cache, final List<String> commandPrefix, final Redirect errors)
+        throws IOException {
         final Path unfinished = Path.of(cache + "." + ProcessHandle.current().pid());
         final FileTime begin = FileTime.fromMillis(System.currentTimeMillis());
         final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-cache").resolve("data"));
@@ -86,8 +88,7 @@ public final class StartCache implements AutoCloseable {
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx1g", "-XX:AOTCacheOutput=" + unfinished, "-Xlog:aot=off",
             "-Xlog:cds=off", "-Dlogback.configurationFile=bourse-quiet-logback.xml", StartCache.class.getName(),
             folder.root().toString(), LOAD_SECONDS));
-        final Process process =
-            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        final Process process = new ProcessBuilder(command).redirectOutput(Redirect.DISCARD).redirectError(errors).start();
         return new StartCache(
             folder, process, process.onExit().thenAccept(ended -> finish(ended.exitValue(), unfinished, cache, begin)));
     }
