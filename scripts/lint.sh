@@ -41,7 +41,7 @@ has_npm_tools() {
 install_npm_tools() {
   has_npm_tools && return
   if ! command -v npm > /dev/null; then
-    refuse "npm is missing: install Node.js 20.19 or later"
+    refuse "npm is missing: install Node.js 26 or later"
     return
   fi
   (cd "$TOOLS" && npm ci --include=dev --no-audit --no-fund)
@@ -125,7 +125,7 @@ check_shell() {
 
 check_scripts() {
   if ! has_npm_tools; then
-    skip "ESLint and tsc" "install Node.js 20.19 or later, and run scripts/lint.sh --install"
+    skip "ESLint and tsc" "install Node.js 26 or later, and run scripts/lint.sh --install"
   elif [ "${#script_files[@]}" -gt 0 ]; then
     node "$TOOLS/node_modules/eslint/bin/eslint.js" --config "$TOOLS/eslint.config.js" --max-warnings 0 "${script_files[@]}" \
       || refuse "ESLint has found errors"

@@ -95,7 +95,7 @@ async function download(kind, query) {
   notify(t.exported(number(count)), 'good', 'export');
 }
 
-/** @type {(kind: Kind, title: string, empty: string, columns: any[]) => import('./frame.js').Page<Awaited<ReturnType<newest>>>} */
+/** @type {(kind: Kind, title: string, empty: string, columns: any[]) => import('./frame.js').Page<Awaited<ReturnType<typeof newest>>>} */
 const page = (kind, title, empty, columns) => ({
   title,
   load: (query) => newest(kind, query),

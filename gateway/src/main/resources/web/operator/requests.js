@@ -5,8 +5,7 @@ import { quoteOf } from '../margin.js';
 import { bracketsInWords } from './brackets.js';
 import { inWords, say, translated } from './say.js';
 
-/** @type {Map<string, (subject: string) => string>} */
-const SENTENCES = new Map([
+const SENTENCES = new Map(/** @type {[string, (subject: string) => string][]} */ ([
   ['POST controls', () => say`Change the strict controls`],
   ['POST users/*/deposit', (it) => say`Credit a deposit to ${it}`],
   ['POST users/*/fees', (it) => say`Pay collected fees to ${it}`],
@@ -36,7 +35,7 @@ const SENTENCES = new Map([
   ['POST perpetuals/*/share-deficit', (it) => say`Share the deficit of ${it} among customers`],
   ['POST perpetuals/*/position-limit', (it) => say`Change a position limit in ${it}`],
   ['POST perpetuals/*/close-position', (it) => say`Close a position in ${it}`],
-]);
+]));
 const USER_FIELDS = ['customer_id', 'other_user_id'];
 
 /** @param {string} request such as `POST /api/v1/admin/users/ID/deposit?asset=EUR` */

@@ -106,7 +106,7 @@ class WebPagesTest {
         final Path output = Files.createTempFile("bourse-web", ".txt");
         final Process node;
         try {
-            node = new ProcessBuilder("node", "--test", "src/test/web/").redirectErrorStream(true)
+            node = new ProcessBuilder("node", "--test", "src/test/web/*.test.js").redirectErrorStream(true)
                 .redirectOutput(output.toFile()).start();
         } catch (final IOException ex) {
             final String why = "SKIPPED: the calculations of the web page are not tested, because there is no node (" +
