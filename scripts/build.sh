@@ -10,8 +10,13 @@ select_module() { # the module that is built, with those that it needs
 select_module deploy
 
 require_maven() {
-  command -v mvn > /dev/null || fail "Maven is needed to build, and there is no mvn on the PATH. Install it" \
-    "(Debian, Ubuntu: apt-get install maven; Fedora: dnf install maven; macOS: brew install maven; SDKMAN: sdk install maven) and run this again."
+  local advice="Install Maven 3.10 or later (macOS: brew install maven; SDKMAN: sdk install maven; by hand:" version
+  advice+=" https://maven.apache.org/download.cgi) and run this again."
+  command -v mvn > /dev/null || fail "Maven is needed to build, and there is no mvn on the PATH. $advice"
+  version="$(maven --version | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p')"
+  case "$version" in
+    [12].* | 3.?.*) fail "the mvn on the PATH is Maven $version, which is too old. $advice" ;;
+  esac
 }
 
 maven() { # runs Maven and its child processes on the selected JDK

@@ -2,10 +2,8 @@
 # ./bourse test: runs the linters and Maven, and sums up the reports.
 
 SLOW_TESTS=-Pslow,publish
-# Maven 3.8 fails if two threads resume the same download.
-NO_RESUME=-Daether.connector.resumeDownloads=false
 # Two modules at a time, because many tests wait for timeouts.
-PARALLEL=(--threads 2 "$NO_RESUME")
+PARALLEL=(--threads 2)
 # Tests for ./bourse test --fast: no processes, no servers and a short fuzz run.
 FAST_TESTS=(-pl cluster-node -am -Dfuzz.seeds=100 -Dsurefire.failIfNoSpecifiedTests=false
   "-Dtest=io/bourse/wire/*Test,io/bourse/config/*Test,io/bourse/engine/**/*Test,io/bourse/accounts/**/*Test,io/bourse/derivatives/**/*Test,io/bourse/service/*Test,!PlantedDefectsTest")
@@ -37,7 +35,7 @@ lint() { # the arguments of ./bourse test
   [[ " $* " != *" -Dcheckstyle.skip "* ]] || return 0
   sh -c 'renice -n 10 -p "$PPID"' > /dev/null || true
   bash "$ROOT/scripts/lint.sh" || return
-  [ "$#" -gt 0 ] || maven --quiet --fail-at-end "$NO_RESUME" checkstyle:check
+  [ "$#" -gt 0 ] || maven --quiet --fail-at-end checkstyle:check
 }
 
 run_test() {

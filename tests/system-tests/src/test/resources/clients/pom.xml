@@ -6,7 +6,7 @@
   <artifactId>bourse-client-libraries-test</artifactId>
   <version>1</version>
   <dependencies>
-    <dependency><groupId>org.knowm.xchange</groupId><artifactId>xchange-binance</artifactId><version>5.2.4</version></dependency>
+    <dependency><groupId>org.knowm.xchange</groupId><artifactId>xchange-binance</artifactId><version>6.0.0</version></dependency>
     <dependency>
       <groupId>io.github.binance</groupId><artifactId>binance-connector-java</artifactId><version>3.4.1</version>
     </dependency>

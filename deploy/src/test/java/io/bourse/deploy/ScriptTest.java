@@ -65,6 +65,18 @@ class ScriptTest {
     }
 
     @Test
+    void shouldSayWhatToInstallWithAnOlderMaven() throws Exception {
+        fakeJdk("jdk-25", "25.0.1");
+        final Path maven = Files.createDirectories(temporary.resolve("path")).resolve("mvn");
+        // Debian's build begins the line with an escape sequence.
+        Files.writeString(maven, "#!/bin/sh\necho '\033[0mApache Maven 3.8.7'\n");
+        Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
+        final Run run = run(Map.of("BOURSE_JDK_FOLDERS", temporary.toString()), "test");
+        assertEquals(1, run.exitCode, run.text);
+        assertTrue(run.text.contains("is Maven 3.8.7, which is too old. Install Maven 3.10"), run.text);
+    }
+
+    @Test
     void shouldFindALaterJdkInTheLayoutOfMacOs() throws Exception {
         fakeJdk("temurin-27.jdk/Contents/Home", "27");
         final Run run = run(Map.of("BOURSE_JDK_FOLDERS", temporary.toString()), "test");

@@ -37,7 +37,7 @@ import io.bourse.gateway.transport.identity.UserChanges;
 import io.bourse.gateway.transport.limits.Workers;
 import io.bourse.gateway.transport.tcp.ClusterLoop;
 import io.bourse.gateway.transport.tcp.EventLoops;
-import io.bourse.gateway.transport.tcp.ListeningPort;
+import io.bourse.gateway.transport.tcp.ListeningPort.PortInUseException;
 import io.bourse.gateway.transport.tcp.ReloadingTls;
 import io.bourse.gateway.transport.websocket.PolledStreams;
 import io.bourse.gateway.transport.websocket.StreamHub;
@@ -104,7 +104,7 @@ public final class Gateway implements AutoCloseable {
      * Starts a gateway and returns when it listens. The cluster may start later; until then commands are answered with 503.
      *
      * @throws IllegalArgumentException          if options contradict each other; the message says which
-     * @throws ListeningPort.PortInUseException  if it cannot listen
+     * @throws PortInUseException                if it cannot listen
      * @throws java.io.UncheckedIOException      if a key or password file is missing or open to others
      */
     public static Gateway launch(final GatewayOptions options) {

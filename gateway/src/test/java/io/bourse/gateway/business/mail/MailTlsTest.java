@@ -75,8 +75,19 @@ final class MailTlsTest {
 
     /** This spelling of the loopback address counts as another machine. */
     @Test
-    void shouldSendNothingInClearToAnotherMachine() {
-        assertRefused("STARTTLS is required", "smtp://[::ffff:127.0.0.1]:" + server.getSmtp().getPort(), null);
+    void shouldSendNothingInClearToAnotherMachine() throws Exception {
+        assertRefused("PKIX", "smtp://[::ffff:127.0.0.1]:" + server.getSmtp().getPort(), null);
+        try (ServerSocket withoutTls = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            final FutureTask<String> received = new FutureTask<>(() -> {
+                try (Socket client = withoutTls.accept()) {
+                    reply(client, "220 relay\r\n250 relay");
+                    return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                }
+            });
+            Thread.startVirtualThread(received);
+            assertRefused("STARTTLS is required", "smtp://[::ffff:127.0.0.1]:" + withoutTls.getLocalPort(), null);
+            assertTrue(received.get().matches("EHLO \\S+\r\n"), received.get());
+        }
     }
 
     @Test
@@ -106,7 +117,7 @@ final class MailTlsTest {
             Stream.concat(Stream.of("--mail-from=mail@example.org"), Stream.of(arguments)).toArray(String[]::new));
     }
 
-    /** A relay that takes an email only after STARTTLS, which GreenMail does not offer. */
+    /** A relay that takes an email only after STARTTLS, which GreenMail does not demand. */
     private static boolean converse(final Socket client) throws IOException {
         final BufferedReader lines = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
