@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * then moved, so that an existing folder is always complete, even if several processes unpack at the same time.
  */
 public final class ServerBinaries {
-    private static final String POSTGRES_FOLDER = "postgresql-18.6";
+    private static final String POSTGRES_FOLDER = "postgresql-18.7";
     private static final String REDIS_FOLDER = "redis-7.0.15";
     private static final Pattern REDIS_VERSION = Pattern.compile(" v=(\\d{1,3})\\.");
     private static final int REDIS_MAJOR_MIN = 7;
