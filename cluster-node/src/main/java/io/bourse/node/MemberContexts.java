@@ -199,7 +199,7 @@ final class MemberContexts implements AutoCloseable {
             .logChannel("aeron:udp?term-length=" + Math.min(LOG_TERM_LENGTH, members.housekeeping().segmentLength()))
             .replicationChannel(replicationChannel())
             .threadFactory(ShortSlices.of(driver.threadFactory(archive.invoker())))
-            .idleStrategySupplier(driver::idleStrategy)
+            .idleStrategySupplier(() -> new ConsensusIdleStrategy(driver.idleStrategy()))
             .ingressFragmentLimit(FRAGMENT_LIMIT)
             .logFragmentLimit(FRAGMENT_LIMIT)
             .agentRoleName(name + "-consensus")
