@@ -119,7 +119,7 @@ class MarketDataAgentTest {
         awaitApplied();
         commands(300);
         joinAndAwaitBook();
-        final int before = replica.reconnects();
+        final int before = reconnectsSoFar();
         redis.command("FLUSHALL");
         commands(1);
         await("told", () -> replica.reconnects() > before);
@@ -136,7 +136,7 @@ class MarketDataAgentTest {
         commands(300);
         joinAndAwaitBook();
         for (final String key : List.of(RedisKeys.bids("SOL_USDC"), RedisKeys.updateId("SOL_USDC"), RedisKeys.ASSETS)) {
-            final int before = replica.reconnects();
+            final int before = reconnectsSoFar();
             assertEquals(":1", redis.command("DEL " + key));
             await("told", () -> replica.reconnects() > before);
             awaitApplied();
@@ -211,7 +211,7 @@ class MarketDataAgentTest {
     void shouldTellReadersToBeginAgainWhenOneCommandDoesTooMuch() {
         awaitApplied();
         await("subscribed", () -> replica.reconnects() > 0);
-        final int before = replica.reconnects();
+        final int before = reconnectsSoFar();
         for (int i = 0; i <= PublicMarket.NEW_TRADES_MAX; i++) {
             stream.trade(SOL_USDC, Side.BUY, 10_000, 1, 10);
         }
@@ -282,7 +282,7 @@ class MarketDataAgentTest {
         awaitApplied();
         commands(300);
         joinAndAwaitBook();
-        final int before = replica.reconnects();
+        final int before = reconnectsSoFar();
         redis.stop();
         commands(300);
         assertFalse(reader.isHealthy());
@@ -300,7 +300,7 @@ class MarketDataAgentTest {
         awaitApplied();
         commands(300);
         joinAndAwaitBook();
-        final int before = replica.reconnects();
+        final int before = reconnectsSoFar();
         redis.stop();
         redis.deleteData();
         redis.start();
@@ -315,7 +315,7 @@ class MarketDataAgentTest {
     void shouldTellReadersWhenTheirSubscriptionIsCut() {
         awaitApplied();
         joinAndAwaitBook();
-        final int before = replica.reconnects();
+        final int before = reconnectsSoFar();
         redis.command("CLIENT KILL TYPE pubsub");
         commands(50);
         await("told", () -> replica.reconnects() > before);
@@ -326,7 +326,7 @@ class MarketDataAgentTest {
     void shouldTellReadersBeforeATradeThatDoesNotFollowTheLast() {
         awaitApplied();
         joinAndAwaitBook();
-        final int before = replica.reconnects();
+        final int before = reconnectsSoFar();
         redis.command("PUBLISH " + RedisKeys.CHANNEL_PREFIX + "trade.LOST '{\"t\":7}'");
         await("first", () -> replica.told("trade.LOST").size() == 1);
         redis.command("PUBLISH " + RedisKeys.CHANNEL_PREFIX + "trade.LOST '{\"t\":7}'");
@@ -342,7 +342,7 @@ class MarketDataAgentTest {
         awaitApplied();
         commands(300);
         joinAndAwaitBook();
-        final int before = replica.reconnects();
+        final int before = reconnectsSoFar();
         marketData.close();
         final String ticker = reader.ticker("SOL_USDC");
         commands(300);
@@ -415,7 +415,7 @@ class MarketDataAgentTest {
         awaitApplied();
         try (RunningMarketData second = RunningMarketData.standby(stream, redis.url(), () -> commands(10))) {
             joinAndAwaitBook();
-            final int before = replica.reconnects();
+            final int before = reconnectsSoFar();
             // An idle stream must not cause a takeover while the active agent is alive.
             final long quietUntilNs =
                 System.nanoTime() + MarketDataAgent.TAKEOVER_NS + 2 * MarketDataAgent.STANDBY_LOOK_NS;
@@ -521,6 +521,14 @@ class MarketDataAgentTest {
             return replica.updateId() == stream.updateId(SOL_USDC);
         });
         replica.verify();
+    }
+
+    /** Includes the resets that are still on their way, such as that of the first write: a marker arrives after them. */
+    private int reconnectsSoFar() {
+        final int markers = replica.told("marker").size();
+        redis.command("PUBLISH " + RedisKeys.CHANNEL_PREFIX + "marker {}");
+        await("marker", () -> replica.told("marker").size() > markers);
+        return replica.reconnects();
     }
 
     private long tradeCount() {
