@@ -85,6 +85,8 @@ abstract class DrainCases {
     @AfterEach
     void closeGateway() {
         CloseHelper.close(gateway);
+        // An order that waits for the end of a grace period would be cancelled in the middle of a later case.
+        user.delete("/api/v1/orders").ok();
     }
 
     @Test
