@@ -1,14 +1,11 @@
 package io.bourse.gateway.business.mail;
 
-import com.icegreen.greenmail.util.GreenMail;
-import com.icegreen.greenmail.util.ServerSetup;
 import io.bourse.gateway.testing.Certificates;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +20,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -33,10 +31,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+/** The relays are the test's own, because GreenMail has one certificate for the whole JVM, which other tests share. */
 final class MailTlsTest {
-    private static final long START_MS = 60_000;
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-    private static GreenMail server;
     private static Path authority;
     private static SSLContext relayContext;
 
@@ -49,35 +47,30 @@ final class MailTlsTest {
         keys.init(KeyStore.getInstance(folder.resolve("mail").toFile(), password), password);
         relayContext = SSLContext.getInstance("TLS");
         relayContext.init(keys.getKeyManagers(), null, null);
-        System.setProperty("greenmail.tls.keystore.file", folder.resolve("mail").toString());
-        System.setProperty("greenmail.tls.keystore.password", "password");
-        final ServerSetup[] setups = {new ServerSetup(0, "127.0.0.1", "smtps"), new ServerSetup(0, "127.0.0.1", "smtp")};
-        for (final ServerSetup setup : setups) {
-            setup.setServerStartupTimeout(START_MS);
-        }
-        server = new GreenMail(setups);
-        server.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.stop();
     }
 
     @Test
-    void shouldSendOnlyToATrustedCertificateOfThatName() throws MessagingException {
-        final int port = server.getSmtps().getPort();
-        assertRefused("PKIX", "smtps://localhost:" + port, null);
-        assertRefused("subject alternative name", "smtps://127.0.0.1:" + port, authority);
-        send("smtps://localhost:" + port, authority);
-        assertEquals(1, server.getReceivedMessages().length);
+    void shouldSendOnlyToATrustedCertificateOfThatName() throws Exception {
+        try (ServerSocket relay = relayContext.getServerSocketFactory().createServerSocket(0, 1, LOOPBACK)) {
+            final int port = relay.getLocalPort();
+            serveOneClient(relay);
+            assertRefused("PKIX", "smtps://localhost:" + port, null);
+            serveOneClient(relay);
+            assertRefused("subject alternative name", "smtps://127.0.0.1:" + port, authority);
+            final Future<Boolean> hasReceived = serveOneClient(relay);
+            send("smtps://localhost:" + port, authority);
+            assertTrue(hasReceived.get());
+        }
     }
 
     /** This spelling of the loopback address counts as another machine. */
     @Test
     void shouldSendNothingInClearToAnotherMachine() throws Exception {
-        assertRefused("PKIX", "smtp://[::ffff:127.0.0.1]:" + server.getSmtp().getPort(), null);
-        try (ServerSocket withoutTls = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket relay = new ServerSocket(0, 1, LOOPBACK)) {
+            serveOneClient(relay);
+            assertRefused("PKIX", "smtp://[::ffff:127.0.0.1]:" + relay.getLocalPort(), null);
+        }
+        try (ServerSocket withoutTls = new ServerSocket(0, 1, LOOPBACK)) {
             final FutureTask<String> received = new FutureTask<>(() -> {
                 try (Socket client = withoutTls.accept()) {
                     reply(client, "220 relay\r\n250 relay");
@@ -92,14 +85,8 @@ final class MailTlsTest {
 
     @Test
     void shouldSendToALocalRelayThatDemandsStartTlsWithItsOwnCertificate() throws Exception {
-        try (ServerSocket relay = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            final FutureTask<Boolean> hasReceived = new FutureTask<>(() -> {
-                try (Socket client = relay.accept()) {
-                    reply(client, "220 relay");
-                    return converse(client);
-                }
-            });
-            Thread.startVirtualThread(hasReceived);
+        try (ServerSocket relay = new ServerSocket(0, 1, LOOPBACK)) {
+            final Future<Boolean> hasReceived = serveOneClient(relay);
             send("smtp://127.0.0.1:" + relay.getLocalPort(), null);
             assertTrue(hasReceived.get());
         }
@@ -117,7 +104,19 @@ final class MailTlsTest {
             Stream.concat(Stream.of("--mail-from=mail@example.org"), Stream.of(arguments)).toArray(String[]::new));
     }
 
-    /** A relay that takes an email only after STARTTLS, which GreenMail does not demand. */
+    /** The result says whether the client has sent the email. */
+    private static Future<Boolean> serveOneClient(final ServerSocket relay) {
+        final FutureTask<Boolean> hasReceived = new FutureTask<>(() -> {
+            try (Socket client = relay.accept()) {
+                reply(client, "220 relay");
+                return converse(client);
+            }
+        });
+        Thread.startVirtualThread(hasReceived);
+        return hasReceived;
+    }
+
+    /** A relay that takes an email only over TLS, and offers STARTTLS. */
     private static boolean converse(final Socket client) throws IOException {
         final BufferedReader lines = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
