@@ -6,6 +6,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.BackgroundResolver;
 import io.bourse.media.Core;
+import io.bourse.media.EgressStreams;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.GuestSockets;
 import io.bourse.media.ShortSlices;
@@ -64,6 +65,7 @@ public final class AeronTransport implements ClusterTransport {
             .ingressChannel(INGRESS_CHANNEL)
             .ingressEndpoints(endpoints.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + localAddress() + ":0|term-length=1m")
+            .egressStreamId(EgressStreams.newId())
             .egressListener(listener)
             .idleStrategy(sharedThread == null ? new BackoffIdleStrategy() : sharedThread)
             .credentialsSupplier(new PrincipalCredentials(key))

@@ -9,6 +9,7 @@ import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
+import io.bourse.media.EgressStreams;
 import io.bourse.schema.AccountsCommandEncoder;
 import io.bourse.schema.AccountsReplyDecoder;
 import io.bourse.schema.EventFormat;
@@ -255,6 +256,7 @@ public final class ClusterOperator implements AutoCloseable {
             .ingressChannel("aeron:udp?term-length=64k")
             .ingressEndpoints(endpoints.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + ArchiveEvents.localEndpoint(endpoints.archiveControlChannel(0)))
+            .egressStreamId(EgressStreams.newId())
             .egressListener(answers)
             .credentialsSupplier(new PrincipalCredentials(key))
             .messageTimeoutNs(MESSAGE_TIMEOUT_NS));

@@ -7,6 +7,7 @@ import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.Header;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
+import io.bourse.media.EgressStreams;
 import io.bourse.schema.ConsumerProgressEncoder;
 import io.bourse.schema.MarketPieceDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
@@ -135,6 +136,7 @@ public final class ConsumerSession implements AutoCloseable {
                 .ingressChannel(INGRESS_CHANNEL)
                 .ingressEndpoints(endpoints.ingressEndpoints())
                 .egressChannel("aeron:udp?endpoint=" + ArchiveEvents.localEndpoint(channel))
+                .egressStreamId(EgressStreams.newId())
                 .egressListener(listener)
                 .credentialsSupplier(new PrincipalCredentials(key))
                 .messageTimeoutNs(MESSAGE_TIMEOUT_NS));

@@ -18,6 +18,7 @@ import io.bourse.config.ClusterKey;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.DedicatedCores;
+import io.bourse.media.EgressStreams;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
@@ -287,6 +288,7 @@ final class MemberContexts implements AutoCloseable {
             .ingressChannel("aeron:udp?term-length=64k")
             .ingressEndpoints(endpoints.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + endpoints.host(options.memberId()) + ":0")
+            .egressStreamId(EgressStreams.newId())
             .idleStrategy(new SleepingMillisIdleStrategy(1))
             .credentialsSupplier(credentials);
     }

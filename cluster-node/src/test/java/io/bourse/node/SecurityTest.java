@@ -11,8 +11,11 @@ import io.aeron.cluster.codecs.AdminResponseCode;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.aeron.security.CredentialsSupplier;
+import io.bourse.client.AeronConnection;
 import io.bourse.client.PrincipalCredentials;
 import io.bourse.config.ClusterKey;
+import io.bourse.media.AnswerPorts;
+import io.bourse.media.EgressStreams;
 import io.bourse.node.SecurityCounters.Refusal;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
@@ -85,6 +88,19 @@ class SecurityTest {
         connectAndClose(new PrincipalCredentials(cluster.key("gw-2")));
         assertEquals(before + wrong.size(), refusals(Refusal.INGRESS_SESSION));
         assertGoesOn();
+    }
+
+    @Test
+    void shouldChallengeAClientThatHasThePortOfTheOneBefore() throws IOException {
+        final String channel = "aeron:udp?endpoint=localhost:" + new AnswerPorts(cluster.endpoints).free();
+        for (int i = 0; i < 12; i++) {
+            // The client leaves without closing its session, so the leader keeps the publication.
+            try (AeronConnection own = AeronConnection.connect(null, cluster.endpoints)) {
+                final AeronCluster session = AeronCluster.connect(context(new PrincipalCredentials(cluster.key("gw-2")))
+                    .aeron(own.aeron()).egressChannel(channel).egressStreamId(EgressStreams.newId()));
+                assertEquals(0, session.leaderMemberId());
+            }
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.bourse.client.AeronConnection;
 import io.bourse.client.PrincipalCredentials;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
+import io.bourse.media.EgressStreams;
 import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CommandResultDecoder;
@@ -102,6 +103,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
             .ingressChannel("aeron:udp?term-length=1m")
             .ingressEndpoints(endpoints.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + endpoints.host(0) + ":0|term-length=1m")
+            .egressStreamId(EgressStreams.newId())
             .egressListener(this)
             .credentialsSupplier(new PrincipalCredentials(key))
             .messageTimeoutNs(CONNECT_TIMEOUT_NS));
