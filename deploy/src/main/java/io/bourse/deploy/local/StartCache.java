@@ -41,6 +41,8 @@ public final class StartCache implements AutoCloseable {
         List.of("--protocol=binary --rate=1000", "--protocol=binary --pending=256", "--protocol=rest --signed --pending=8");
     private static final String LOAD_SECONDS = "7";
     private static final int MEMBERS = 3;
+    /** The search for free ports begins here, below those that the kernel gives to outgoing connections. */
+    private static final int HTTP_PORT = 31_080;
 
     private final DataFolder folder;
     private final Process process;
@@ -131,7 +133,7 @@ public final class StartCache implements AutoCloseable {
         folder.prepare(MEMBERS);
         final Progress nobody = new Progress(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
         final Settings settings =
-            new Settings(folder, MEMBERS, Ports.freeTcpPort(0), Ports.freeTcpPort(0),
+            new Settings(folder, MEMBERS, Ports.freeTcpPort(HTTP_PORT), Ports.binaryPort(0, HTTP_PORT),
                 Ports.clusterPortBase(0, MEMBERS), true);
         try (AllInOne exchange = new AllInOne(settings, nobody)) {
             exchange.start();
