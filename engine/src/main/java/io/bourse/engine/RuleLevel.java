@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 /**
  * The rules of a release. A log must be replayed by the rules with which it was first executed, so the engine keeps those of
- * earlier releases. The differences are in docs/contribute/engine.md#rule-levels.
+ * earlier releases. The differences are in docs/reference/earlier-rules.md.
  */
 public enum RuleLevel {
     /** Release 0.8. */
