@@ -58,17 +58,17 @@ final class MarginChecks {
     }
 
     boolean onlyReduces(final Instrument instrument, final int flags) {
-        return isGuarded(instrument) && OrderFlags.onlyReduces(flags);
+        return hasMarginSince011(instrument) && OrderFlags.onlyReduces(flags);
     }
 
     /** The band of a perpetual bounds only how far an order reaches into the other side, so a distant target can rest. */
     boolean isExemptFromBand(final Instrument instrument, final Side side, final long limitTicks) {
-        return isGuarded(instrument) && UnexpiredOrders.isWithin(limitTicks, side, instrument.reference.ticks());
+        return hasMarginSince011(instrument) && UnexpiredOrders.isWithin(limitTicks, side, instrument.reference.ticks());
     }
 
     /** Whether it is a liquidation order, which has bounds of its own in place of the price band. */
     boolean isForced(final Order order) {
-        return isGuarded(order.instrument) && (order.flags() & OrderFlags.LIQUIDATION) != 0;
+        return hasMarginSince011(order.instrument) && (order.flags() & OrderFlags.LIQUIDATION) != 0;
     }
 
     /** Whether a taker that has met this many makers must leave the rest to a later order. */
@@ -78,7 +78,7 @@ final class MarginChecks {
 
     /** Whether it is a stop that must stay in force until it has closed its lots. */
     boolean isProtectiveStop(final Order order) {
-        return order.orderType.isStop() && isGuarded(order.instrument) && order.protectsPosition();
+        return order.orderType.isStop() && hasMarginSince011(order.instrument) && order.protectsPosition();
     }
 
     /** The limit of such a stop, on the price step. It stays clear of prices at which the stop would expire. */
@@ -128,7 +128,7 @@ final class MarginChecks {
     }
 
     /** Whether the instrument has margin, under the rules that keep a position protected. */
-    boolean isGuarded(final Instrument instrument) {
+    boolean hasMarginSince011(final Instrument instrument) {
         return !instrument.clearing.isPrefunded() && rules.since(RuleLevel.V0_11);
     }
 

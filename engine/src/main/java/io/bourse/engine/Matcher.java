@@ -197,7 +197,7 @@ final class Matcher implements BookListener {
     }
 
     private boolean covers(final Order order, final long lots, final long limitTicks) {
-        if (margins.isGuarded(current) && !live.levelsCover(order, lots, limitTicks)) {
+        if (margins.hasMarginSince011(current) && !live.levelsCover(order, lots, limitTicks)) {
             return false;
         }
         return current.clearing.isPrefunded() ? live.covers(order, lots, limitTicks) : margins.covers(order, lots, limitTicks);
