@@ -241,11 +241,20 @@ public final class Gateway implements AutoCloseable {
         aeron.onLost(onLost);
         final AeronTransport transport = new AeronTransport(aeron, options.endpoints(), key);
         final boolean wantsOneThread = cores.count() == 0 && options.eventLoops() <= SMALL_HOST_LOOPS_MAX;
-        if (wantsOneThread && aeron.ownDriver().isPresent() && ClusterLoop.isAvailable()) {
-            clusterLoop = open(new ClusterLoop());
-            transport.shareThread(clusterLoop);
+        if (wantsOneThread && aeron.ownDriver().isPresent()) {
+            shareThread(transport);
         }
         return transport;
+    }
+
+    private void shareThread(final AeronTransport transport) {
+        if (!ClusterLoop.isAvailable()) {
+            LOG.info("the binary protocol uses a thread of its own, which is slower on a small host: "
+                + "sharing one with the cluster client needs epoll and the options in jvm.options");
+            return;
+        }
+        clusterLoop = open(new ClusterLoop());
+        transport.shareThread(clusterLoop);
     }
 
     private void open(
