@@ -4,6 +4,7 @@ import io.bourse.client.Decimals;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
+import io.bourse.deploy.process.Processes;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -108,6 +109,18 @@ public final class DemoSetup {
     public Answer reportIndex(final DemoMarket market, final long priceTicks) {
         return client(FEEDER).post("/api/v1/admin/index", Map.of("market", market.symbol(), "source", 1, "price",
             Decimals.format(priceTicks, market.priceDecimals()), "timestamp", System.currentTimeMillis()));
+    }
+
+    /**
+     * Reports an index price until the perpetual accepts orders. It does so only from the next full second on, when the engine
+     * calculates its mark price. Returns false if the time runs out.
+     */
+    public boolean awaitFreshIndex(final DemoMarket market, final long priceTicks, final long timeoutMs) {
+        return Processes.await(() -> {
+            reportIndex(market, priceTicks);
+            final Answer answer = unsigned.get("/api/v1/perpetuals?symbol=" + market.symbol());
+            return !answer.json().at("/0/is_index_stale").asBoolean(true);
+        }, timeoutMs);
     }
 
     /** Credits the futures wallet of a user, once per reference. */

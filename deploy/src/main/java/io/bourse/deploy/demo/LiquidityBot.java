@@ -37,6 +37,8 @@ public final class LiquidityBot implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(LiquidityBot.class);
     private static final long RETRY_INTERVAL_MS = 2_000;
     private static final long STOP_TIMEOUT_MS = 5_000;
+    /** The exchange must start even if the index stays stale. The bot then fills that book in a later step. */
+    private static final long INDEX_TIMEOUT_MS = 5_000;
     private static final int STEPS_BETWEEN_TOP_UPS = 160;
     /** Levels on each side: enough to fill the book of the web page. */
     private static final int LEVELS = 16;
@@ -73,7 +75,7 @@ public final class LiquidityBot implements AutoCloseable {
     /** Fills the order books, so that the first user can trade at once, and starts the thread. */
     public LiquidityBot start() {
         try {
-            perpetuals.forEach(each -> setup.reportIndex(each.definition, each.walk.priceTicks()));
+            perpetuals.forEach(each -> setup.awaitFreshIndex(each.definition, each.walk.priceTicks(), INDEX_TIMEOUT_MS));
             for (final Market market : markets) {
                 refill(market);
             }

@@ -29,6 +29,8 @@ final class LiquidityBotTest {
             setup.openPerpetual();
             final RestClient anybody = RestClient.anonymous(exchange.url());
 
+            // At the beginning of a second, the first mark price is furthest away.
+            Thread.sleep(1_000 - System.currentTimeMillis() % 1_000);
             // The bot ends before the perpetual has its first turn.
             new LiquidityBot(setup, DemoMarket.PERPETUAL).start().close();
 

@@ -6,7 +6,6 @@ import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.demo.LiquidityBot;
-import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.schema.PositionCause;
 
@@ -54,10 +53,7 @@ final class CrashMarket {
         setup.fillFund(Long.toString(FUND));
         maker = trader("maker", LARGE_MARGIN, 1);
         final RestClient seller = trader("short", LARGE_MARGIN, 1);
-        final boolean isFresh = Processes.await(() -> {
-            setup.reportIndex(MARKET, MARKET.startTicks());
-            return sample().filter(sample -> sample.mark() > 0).isPresent();
-        }, FRESH_TIMEOUT_MS);
+        final boolean isFresh = setup.awaitFreshIndex(MARKET, MARKET.startTicks(), FRESH_TIMEOUT_MS);
         if (!isFresh) {
             throw new StartupException("the perpetual has no mark price");
         }
