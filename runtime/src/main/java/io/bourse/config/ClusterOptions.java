@@ -1,7 +1,9 @@
 package io.bourse.config;
 
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 import java.util.List;
 
@@ -38,8 +40,11 @@ public abstract class ClusterOptions {
     public static <T extends ClusterOptions> T read(final T options, final String... arguments) {
         final ClusterOptions common = options;
         try {
-            common.isHelp = CommandLine.printHelpIfRequested(
-                new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(arguments));
+            // A value may begin like a short option, as the API key -hoMl4PO0-DotYEEXSWf7A does.
+            final ParseResult parsed = new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true)
+                .setAllowOptionsAsOptionParameters(true).parseArgs(arguments);
+            parsed.matchedOptions().forEach(ClusterOptions::requireValue);
+            common.isHelp = CommandLine.printHelpIfRequested(parsed);
         } catch (final CommandLine.ParameterException wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
         }
@@ -48,6 +53,15 @@ public abstract class ClusterOptions {
             common.validate();
         }
         return options;
+    }
+
+    /** An option whose value was forgotten would otherwise take the next option as its value. */
+    private static void requireValue(final OptionSpec option) {
+        for (final String value : option.originalStringValues()) {
+            if (option.command().optionsMap().containsKey(value.split("=", 2)[0])) {
+                throw new IllegalArgumentException(option.longestName() + " needs a value, but is followed by " + value);
+            }
+        }
     }
 
     /**

@@ -104,7 +104,7 @@ public final class OperatorCommand implements Runnable {
         return 0;
     }
 
-    @Command(name = "remove", mixinStandardHelpOptions = true,
+    @Command(name = "remove", mixinStandardHelpOptions = true, preprocessor = KeyArgument.class,
         description = "Revokes a key, or the login, sessions and keys of an operator, at every gateway.")
     int remove(@Mixin final TargetOption target,
         @Parameters(paramLabel = "NAME|KEY", description = "Operator name or key, as shown by ./bourse operator " +

@@ -64,7 +64,7 @@ public final class ApiKeys {
      *                               tampered with
      */
     public Optional<ApiKey> key(final String apiKey) {
-        if (apiKey == null || !KEY_FORM.matcher(apiKey).matches()) {
+        if (!isWellFormed(apiKey)) {
             return Optional.empty();
         }
         return registry.owned(Index.KEY.path(apiKey)).map(page -> {
@@ -85,6 +85,11 @@ public final class ApiKeys {
         return registry.list(Row.Listening.class, Index.LISTENING.path(apiKey));
     }
 
+    /** Whether a text, which may be null, has the length and the characters of an API key. */
+    public static boolean isWellFormed(final String text) {
+        return text != null && KEY_FORM.matcher(text).matches();
+    }
+
     /** Ends the listen keys of an API key. */
     public void endListenKeys(final String apiKey) {
         registry.executeUnless(Refusal.UNKNOWN, new Command.EndListenKeys(apiKey));
@@ -92,8 +97,7 @@ public final class ApiKeys {
 
     /** Revokes a key immediately and permanently; false if it is not a valid key of this user. */
     public boolean revokeKey(final UUID userId, final String apiKey) {
-        return apiKey != null && KEY_FORM.matcher(apiKey).matches() &&
-            registry.executeUnless(Refusal.UNKNOWN, new Command.RevokeKeys(userId, apiKey));
+        return isWellFormed(apiKey) && registry.executeUnless(Refusal.UNKNOWN, new Command.RevokeKeys(userId, apiKey));
     }
 
     /** Revokes all valid keys of a user and its sub-accounts, and returns their number. */
