@@ -15,7 +15,7 @@ import java.security.SecureRandom;
 /**
  * Admits sessions that prove the name in their credentials, by answering a random challenge that is new for each session. The
  * ingress and the archive each use their own instance, on their own thread. The number of pending sessions and their time to
- * answer are limited.
+ * answer are limited. A handshake that only breaks off, as in a crash or an election, is logged but is no reason for an alert.
  */
 final class PrincipalAuthenticator implements Authenticator {
     static final int PENDING_MAX = 1_000;
@@ -28,18 +28,18 @@ final class PrincipalAuthenticator implements Authenticator {
     private final SecureRandom random = new SecureRandom();
     private final String door;
     private final ClusterKey clusterKey;
-    private final Runnable onRejected;
+    private final Runnable onSuspicious;
     private long nextLogMs = Long.MIN_VALUE;
     private long unloggedCount;
 
     /**
-     * @param door       name of the protected interface, for log messages
-     * @param onRejected called for each rejected session
+     * @param door         name of the protected interface, for log messages
+     * @param onSuspicious called for each session with a wrong name or key, and for each one beyond {@link #PENDING_MAX}
      */
-    PrincipalAuthenticator(final String door, final ClusterKey clusterKey, final Runnable onRejected) {
+    PrincipalAuthenticator(final String door, final ClusterKey clusterKey, final Runnable onSuspicious) {
         this.door = door;
         this.clusterKey = clusterKey;
-        this.onRejected = onRejected;
+        this.onSuspicious = onSuspicious;
     }
 
     @Override
@@ -58,6 +58,7 @@ final class PrincipalAuthenticator implements Authenticator {
     public void onConnectedSession(final SessionProxy session, final long nowMs) {
         final Pending pending = pendingBySessionId.get(session.sessionId());
         if (pending == null) {
+            onSuspicious.run();
             reject(session, "its principal name is unknown, or too many authentications are pending", nowMs);
             return;
         }
@@ -74,10 +75,12 @@ final class PrincipalAuthenticator implements Authenticator {
     @Override
     public void onChallengeResponse(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
         final Pending pending = pendingBySessionId.get(sessionId);
-        if (pending != null && pending.challenge != null && !pending.isAnswered) {
-            pending.isAnswered = true;
-            pending.isProven = pending.deadlineMs - nowMs >= 0 &&
-                clusterKey.isProof(pending.name, pending.challenge, encodedCredentials);
+        if (pending != null && pending.challenge != null && pending.answer == Answer.NONE) {
+            if (clusterKey.isProof(pending.name, pending.challenge, encodedCredentials)) {
+                pending.answer = pending.deadlineMs - nowMs >= 0 ? Answer.PROOF : Answer.LATE;
+            } else {
+                pending.answer = Answer.WRONG;
+            }
         }
     }
 
@@ -86,11 +89,12 @@ final class PrincipalAuthenticator implements Authenticator {
         final Pending pending = pendingBySessionId.get(session.sessionId());
         if (pending == null) {
             reject(session, "it was challenged by an earlier leader", nowMs);
-        } else if (pending.isProven) {
+        } else if (pending.answer == Answer.PROOF) {
             if (session.authenticate(pending.encodedName)) {
                 pendingBySessionId.remove(session.sessionId());
             }
-        } else if (pending.isAnswered) {
+        } else if (pending.answer == Answer.WRONG) {
+            onSuspicious.run();
             reject(session, "its key does not belong to " + pending.name, nowMs);
         } else if (pending.deadlineMs - nowMs < 0) {
             reject(session, pending.name + " did not respond in " + ANSWER_TIMEOUT_MS / 1_000 + " s", nowMs);
@@ -100,7 +104,6 @@ final class PrincipalAuthenticator implements Authenticator {
     private void reject(final SessionProxy session, final String reason, final long nowMs) {
         pendingBySessionId.remove(session.sessionId());
         session.reject();
-        onRejected.run();
         if (nowMs >= nextLogMs) {
             nextLogMs = nowMs + LOG_INTERVAL_MS;
             LOGGER.warn("{}: rejected a session: {} ({} others not logged)", door, reason, unloggedCount);
@@ -110,14 +113,16 @@ final class PrincipalAuthenticator implements Authenticator {
         }
     }
 
+    /** What a session has responded to its challenge. Only its first response counts. */
+    private enum Answer { NONE, PROOF, LATE, WRONG }
+
     /** A session that is not authenticated yet. */
     private static final class Pending {
         private final byte[] encodedName;
         private final String name;
         private final long deadlineMs;
         private byte[] challenge;
-        private boolean isAnswered;
-        private boolean isProven;
+        private Answer answer = Answer.NONE;
 
         private Pending(final byte[] encodedName, final long deadlineMs) {
             this.encodedName = encodedName;

@@ -81,6 +81,30 @@ class PrincipalAuthenticatorTest {
         answer(session, key.principal("gw-1").answer(session.challenge),
             NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
         assertEquals("rejected", session.end);
+        assertEquals(0, rejected, "the key was right");
+    }
+
+    @Test
+    void shouldCountAWrongKeyThatComesLate() {
+        final Session session = new Session(1);
+        connect(session);
+        answer(session, new byte[32], NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
+        assertEquals("rejected", session.end);
+        assertEquals(1, rejected);
+    }
+
+    @Test
+    void shouldNotCountAProcessThatDiesInTheHandshake() {
+        final Session challenged = new Session(1);
+        final Session unreachable = new Session(2);
+        unreachable.isReachable = false;
+        connect(challenged);
+        connect(unreachable);
+        authenticator.onChallengedSession(challenged, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
+        authenticator.onConnectedSession(unreachable, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
+        assertEquals("rejected", challenged.end);
+        assertEquals("rejected", unreachable.end);
+        assertEquals(0, rejected);
     }
 
     @Test
@@ -88,6 +112,7 @@ class PrincipalAuthenticatorTest {
         final Session session = new Session(9);
         authenticator.onChallengedSession(session, NOW_MS);
         assertEquals("rejected", session.end);
+        assertEquals(0, rejected, "an earlier leader has challenged it");
     }
 
     @Test
@@ -98,6 +123,7 @@ class PrincipalAuthenticatorTest {
         final Session refused = new Session(PrincipalAuthenticator.PENDING_MAX);
         connect(refused);
         assertEquals("rejected", refused.end);
+        assertEquals(1, rejected);
 
         final Session later = new Session(PrincipalAuthenticator.PENDING_MAX + 1);
         authenticator.onConnectRequest(later.id, NAME, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
@@ -121,6 +147,7 @@ class PrincipalAuthenticatorTest {
         private byte[] challenge;
         private byte[] principal;
         private String end;
+        private boolean isReachable = true;
 
         private Session(final long id) {
             this.id = id;
@@ -134,7 +161,7 @@ class PrincipalAuthenticatorTest {
         @Override
         public boolean challenge(final byte[] encodedChallenge) {
             challenge = encodedChallenge;
-            return true;
+            return isReachable;
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.AdminRequestType;
 import io.aeron.cluster.codecs.AdminResponseCode;
+import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
 import io.aeron.security.CredentialsSupplier;
@@ -32,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
@@ -126,6 +128,19 @@ class SecurityTest {
             assertTrue(rejection.getMessage().contains("authentication rejected"), rejection.getMessage());
         }
         assertEquals(before + wrong.size(), refusals(Refusal.ARCHIVE_SESSION));
+        assertGoesOn();
+    }
+
+    @Test
+    void shouldNotCountAReaderThatPausesInTheHandshake() {
+        final long before = refusals(Refusal.ARCHIVE_SESSION);
+        final CredentialsSupplier paused = answering("md-1", challenge -> {
+            new CompletableFuture<>().completeOnTimeout(null, PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 500,
+                TimeUnit.MILLISECONDS).join();
+            return cluster.key("md-1").answer(challenge);
+        });
+        assertThrows(AeronException.class, () -> archive(paused).close());
+        assertEquals(before, refusals(Refusal.ARCHIVE_SESSION));
         assertGoesOn();
     }
 
