@@ -21,12 +21,15 @@ final class Elections {
     private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /** The turns that a member passes if most members run an earlier release. */
     private static final int NEWER_RELEASE_TURNS = 6;
+    /** The longest wait for a leader, which is also the highest value of {@code --leader-timeout}. */
+    private static final long LEADER_WAIT_NS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final ConsensusModule.Context module;
     private final Peers peers;
     private final EmbeddedDriver driver;
     private final long electionTimeoutNs;
     private final long leaderTimeoutNs;
+    private long leaderWaitNs;
     private boolean hasBeenSettled;
     private boolean hasStood;
     private boolean hasAnnouncedLog;
@@ -40,6 +43,7 @@ final class Elections {
         this.driver = driver;
         electionTimeoutNs = module.electionTimeoutNs();
         leaderTimeoutNs = module.leaderHeartbeatTimeoutNs();
+        leaderWaitNs = leaderTimeoutNs;
         module.random(new Random(ThreadLocalRandom.current().nextLong()) {
             /** Aeron waits for this multiple of half an election timeout before the member stands. */
             @Override
@@ -57,9 +61,21 @@ final class Elections {
         hasBeenSettled = true;
         hasStood = false;
         hasAnnouncedLog = false;
+        leaderWaitNs = leaderTimeoutNs;
         // Not at the start, where Aeron would look up a missing host with each status.
         module.electionStatusIntervalNs(STATUS_INTERVAL_NS);
         module.electionTimeoutNs(electionTimeoutNs).leaderHeartbeatTimeoutNs(leaderTimeoutNs);
+    }
+
+    /**
+     * The member has tried to join the leader for this long, and is back at the start of the election. Aeron allows one leader
+     * timeout for all the round trips that set up a copy of the log, and then repeats them. That would never end on a slow host
+     * or network, so an attempt that has used most of its time doubles the time of the next.
+     */
+    void onAttemptEnded(final long durationNs) {
+        if (durationNs > leaderWaitNs / 2) {
+            leaderWaitNs = Math.min(2 * leaderWaitNs, LEADER_WAIT_NS_MAX);
+        }
     }
 
     /** Prepares the next step of an election. */
@@ -69,7 +85,7 @@ final class Elections {
         module.electionTimeoutNs(isCandidate() && isMajority(others, Activity.VOTED) ? 0 : electionTimeoutNs);
         // While a member is absent, Aeron would wait for a leader that is known to have resigned.
         final boolean isResigned = successorId(own) != MemberStatus.NOBODY && own.activity() == Activity.ELECTING;
-        module.leaderHeartbeatTimeoutNs(isResigned && others.size() < peers.memberCount() - 1 ? 0 : leaderTimeoutNs);
+        module.leaderHeartbeatTimeoutNs(isResigned && others.size() < peers.memberCount() - 1 ? 0 : leaderWaitNs);
         if (own.activity() == Activity.ELECTED && !hasAnnouncedLog && areAwaitingLog(others)) {
             hasAnnouncedLog = true;
             driver.announceStreams();

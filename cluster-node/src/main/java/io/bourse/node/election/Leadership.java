@@ -61,6 +61,9 @@ public final class Leadership {
     public void poll(final long nowNs) {
         final Activity activity = activity();
         final boolean hasChanged = own == null || own.activity() != activity;
+        if (activity == Activity.ELECTING && wasJoining()) {
+            elections.onAttemptEnded(nowNs - changedNs);
+        }
         if (hasChanged || isStatusDue(nowNs)) {
             publish(activity, nowNs);
         }
@@ -116,6 +119,10 @@ public final class Leadership {
     private boolean hasLeadership() {
         final MemberStatus status = own;
         return status != null && (status.activity() == Activity.LEADING || status.successorId() != MemberStatus.NOBODY);
+    }
+
+    private boolean wasJoining() {
+        return own != null && (own.activity() == Activity.CATCHING_UP || own.activity() == Activity.AWAITING_LOG);
     }
 
     private boolean isStatusDue(final long nowNs) {

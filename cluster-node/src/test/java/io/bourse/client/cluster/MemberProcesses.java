@@ -12,6 +12,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Runs members as separate processes on free ports, so that tests can kill them. */
 final class MemberProcesses implements AutoCloseable {
@@ -112,6 +115,18 @@ final class MemberProcesses implements AutoCloseable {
     void stop(final int memberId) {
         processes[memberId].destroy();
         processes[memberId].onExit().join();
+    }
+
+    /** Lets one member run for this long while another one is suspended. */
+    void giveTurn(final int memberId, final int otherId, final Duration turn) throws IOException, InterruptedException {
+        signal(otherId, "STOP");
+        signal(memberId, "CONT");
+        Thread.sleep(turn);
+    }
+
+    void signal(final int memberId, final String name) throws IOException, InterruptedException {
+        final String command = "kill -" + name + " " + processes[memberId].pid();
+        assertEquals(0, new ProcessBuilder("sh", "-c", command).start().waitFor(), command);
     }
 
     /** Kills the member with SIGKILL. */
