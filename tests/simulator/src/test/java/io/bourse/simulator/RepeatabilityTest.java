@@ -24,7 +24,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Two starts of {@code ./bourse simulate} with the same seed give the same run, also on different machines. */
 @Tag("gate")
 final class RepeatabilityTest {
-    private static final long RUN_MINUTES_MAX = 5;
+    /** A run needs about a minute of one core, and gets a small share of it while the benchmarks are tested beside it. */
+    private static final long RUN_MINUTES_MAX = 20;
     private static final List<String> ONE_MACHINE = List.of("-XX:ActiveProcessorCount=2");
     /** Two JVMs often hand out the same identity hashes, unless one of them computes them in another way. */
     private static final List<String> ANOTHER_MACHINE = List.of("-XX:ActiveProcessorCount=12", "-Duser.timezone=Asia/Tokyo",
@@ -57,7 +58,8 @@ final class RepeatabilityTest {
             new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(Redirect.INHERIT).start();
         try {
             final boolean hasEnded = process.waitFor(RUN_MINUTES_MAX, TimeUnit.MINUTES);
-            assertTrue(hasEnded, "the simulation does not end");
+            assertTrue(hasEnded,
+                () -> "the simulation does not end; its processor time is " + process.info().totalCpuDuration());
         } finally {
             process.destroyForcibly();
         }
