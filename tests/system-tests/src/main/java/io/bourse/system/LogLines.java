@@ -42,6 +42,8 @@ final class LogLines {
         new Expected("followerLogAwait|followerCatchupAwait|log replication has not progressed"),
         new Expected("failed to join (catchup|live) log|no connection established for replayChannel=.*replayStreamId=100,",
             MEMBER_AWAY),
+        // The leader cannot report such a replay to a member that has given up waiting for it.
+        new Expected("response publication is closed: .*state=DONE.*channel='aeron:udp", MEMBER_AWAY),
         new Expected("Truncating Cluster Log|unexpected vote request|unexpected recording stop during catchup"),
         new Expected("(no|lost) (catchup|log) (progress|image)|log channel image unavailable|follower is lagging"),
         // Aeron's further reasons to begin an election again, each about a member that has gone or has a newer term.

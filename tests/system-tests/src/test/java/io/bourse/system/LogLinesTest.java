@@ -18,6 +18,7 @@ final class LogLinesTest {
         POSTGRES_FAILOVER | KILL_LEADER | o.f.c.i.jdbc.JdbcUtils Connection error: The connection attempt failed.
         POSTGRES_KILL     | REDIS_KILL  | o.f.c.i.jdbc.JdbcUtils Connection error: Connection to 198.18.0.40:5432 refused.
         ISOLATE_LEADER    | REDIS_KILL  | i.b.node.ClusterNode member 1: WARN - log disconnected from leader: eos=false
+        KILL_LEADER       | REDIS_KILL  | response publication is closed: ControlSession{state=DONE, channel='aeron:udp?}
         """)
     void shouldExpectAWarningOnlyAfterAFaultThatExplainsIt(
         final FaultKind cause, final FaultKind other, final String warning, @TempDir final Path logs) throws IOException {
