@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 final class ChaosInvariants {
     private static final String MARKET = "SOL_USDC";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+    /** Snapshot writers run at a low priority, and get little time while another test runs beside the campaign. */
+    private static final Duration SNAPSHOT_PATIENCE = Duration.ofMinutes(3);
     private static final long AUDIT_INTERVAL = Long.parseLong(MemberOptions.AUDIT_INTERVAL);
 
     private final ChaosExchange exchange;
@@ -199,7 +201,7 @@ final class ChaosInvariants {
             final String leader = exchange.leader().orElseThrow();
             return ClusterNode.snapshot(exchange.memberFolder(leader));
         });
-        return Await.value("the same newest snapshot at all members", PATIENCE, () -> {
+        return Await.value("the same newest snapshot at all members", SNAPSHOT_PATIENCE, () -> {
             final List<Long> positions =
                 ChaosExchange.MEMBERS.stream().map(member -> exchange.snapshots(member).completePosition()).distinct().toList();
             return positions.size() == 1 && positions.getFirst() > before ? positions.getFirst() : null;
