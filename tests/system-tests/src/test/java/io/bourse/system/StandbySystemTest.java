@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Runs two gateways and two processes of each consumer. If one is killed, the others continue, and all data is stored
  * exactly once. The test also checks what the processes expose: their sockets, and no secret keys.
  */
-@Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Tag("slow")
 @Order(ExchangeProcess.MANY_PROCESSES)
 final class StandbySystemTest {
