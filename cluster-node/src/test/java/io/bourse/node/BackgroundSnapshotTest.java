@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
+import static io.bourse.testing.Signals.signal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -226,9 +226,5 @@ class BackgroundSnapshotTest {
             return found.get() != null;
         });
         return found.get();
-    }
-
-    private static void signal(final String name, final ProcessHandle process) throws IOException, InterruptedException {
-        assertEquals(0, new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor());
     }
 }

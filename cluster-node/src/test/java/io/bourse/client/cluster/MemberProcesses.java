@@ -7,6 +7,7 @@ import io.bourse.node.ClusterNode;
 import io.bourse.node.election.HandoverOutcome;
 import io.bourse.node.election.HandoverToggle;
 import io.bourse.testing.FreePorts;
+import io.bourse.testing.Signals;
 
 import java.io.File;
 import java.io.IOException;
@@ -20,8 +21,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Runs members as separate processes on free ports, so that tests can kill them. */
 final class MemberProcesses implements AutoCloseable {
@@ -125,8 +124,7 @@ final class MemberProcesses implements AutoCloseable {
     }
 
     void signal(final int memberId, final String name) throws IOException, InterruptedException {
-        final String command = "kill -" + name + " " + processes[memberId].pid();
-        assertEquals(0, new ProcessBuilder("sh", "-c", command).start().waitFor(), command);
+        Signals.signal(name, processes[memberId].toHandle());
     }
 
     /** Kills the member with SIGKILL. */
