@@ -14,11 +14,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * A gateway that fills the log and the event stream faster than normal requests can. It sends long commands that change
- * nothing.
+ * nothing. Like a real gateway, it sends a keep-alive every second, because the cluster ends a silent session.
  */
 final class LogFiller implements AutoCloseable {
     private static final int GATEWAY_ID = 77;
@@ -28,6 +31,7 @@ final class LogFiller implements AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MESSAGE_LENGTH]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final CancelAllEncoder cancelAll = new CancelAllEncoder();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final AeronConnection connection;
     private final AeronCluster cluster;
     private long inSequence;
@@ -48,10 +52,11 @@ final class LogFiller implements AutoCloseable {
         logon.header().inSequence(0).correlationId(1).accountId(0).gatewayId(GATEWAY_ID).clientSessionId(0);
         logon.gatewayEpoch(1);
         offer(MessageHeaderEncoder.ENCODED_LENGTH + logon.encodedLength());
+        timer.scheduleWithFixedDelay(this::keepAlive, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Sends commands, each with 1,000 bytes in the log and one event. */
-    void fill(final int count) {
+    synchronized void fill(final int count) {
         for (int i = 0; i < count; i++) {
             cancelAll.wrapAndApplyHeader(buffer, 0, messageHeader);
             cancelAll.header().inSequence(++inSequence).correlationId(inSequence).accountId(1).gatewayId(GATEWAY_ID)
@@ -75,8 +80,14 @@ final class LogFiller implements AutoCloseable {
         cluster.sendKeepAlive();
     }
 
+    private synchronized void keepAlive() {
+        cluster.pollEgress();
+        cluster.sendKeepAlive();
+    }
+
     @Override
     public void close() {
+        timer.close();
         cluster.close();
         connection.close();
     }
