@@ -77,7 +77,6 @@ final class LogFiller implements AutoCloseable {
             LockSupport.parkNanos(100_000);
             result = cluster.offer(buffer, 0, length);
         }
-        cluster.sendKeepAlive();
     }
 
     private synchronized void keepAlive() {
