@@ -6,7 +6,7 @@
 
   <groupId>io.bourse</groupId>
   <artifactId>bourse</artifactId>
-  <version>0.12.0</version>
+  <version>0.13.0</version>
   <packaging>pom</packaging>
   <name>Bourse</name>
   <description>An exchange on Aeron Cluster: matching engine, gateway, market data, persistence.</description>

@@ -3,7 +3,7 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.12.0</version></parent>
+  <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.13.0</version></parent>
   <artifactId>bourse-gateway</artifactId>
   <name>Bourse: gateway for REST, WebSocket, FIX and the binary protocol</name>
   <!-- These tests mostly wait for elections and timeouts, so three JVMs share the classes. -->

@@ -1,5 +1,5 @@
 # See docs/operate/containers.md.
-image: bourse:0.12.0
+image: bourse:0.13.0
 imagePullSecrets: []
 # As many as bourse cluster init was given.
 replicas: {member: 3, gateway: 2, consumer: 2}

@@ -4,7 +4,7 @@
 name: bourse
 
 x-role: &role
-  image: bourse:0.12.0
+  image: bourse:0.13.0
   build: {context: .., dockerfile: containers/Containerfile}
   restart: unless-stopped
   stop_grace_period: 60s
