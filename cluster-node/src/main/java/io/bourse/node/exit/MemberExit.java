@@ -1,6 +1,6 @@
 package io.bourse.node.exit;
 
-/** Exit codes of a member process. After WRONG_OPTIONS, DAMAGED, DIVERGED and LEFT_BEHIND a restart does not help. */
+/** Exit codes of a member process. */
 public enum MemberExit {
     /** Stopped on request. */
     STOPPED(0),
@@ -17,7 +17,9 @@ public enum MemberExit {
     /** All other members have removed log that this one lacks: {@code ./bourse cluster replace}. */
     LEFT_BEHIND(6),
     /** An operator has requested a restart, which the supervisor of the process performs. */
-    RESTART(7);
+    RESTART(7),
+    /** The leader's log lacks entries that this member has committed. The member has kept them. */
+    CONFLICT(8);
 
     private final int code;
 
@@ -27,7 +29,8 @@ public enum MemberExit {
 
     /** Whether a process that ended with this code would fail in the same way until an operator intervenes. */
     public static boolean needsOperator(final int code) {
-        return code == WRONG_OPTIONS.code || code == DAMAGED.code || code == DIVERGED.code || code == LEFT_BEHIND.code;
+        return code == WRONG_OPTIONS.code || code == DAMAGED.code || code == DIVERGED.code || code == LEFT_BEHIND.code ||
+            code == CONFLICT.code;
     }
 
     /** Exit code of the process. */
