@@ -16,6 +16,7 @@ import io.bourse.config.ClusterOptions;
 import io.bourse.config.Version;
 import io.bourse.engine.EngineLimits;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.node.consensus.ConsensusGuard;
 import io.bourse.node.election.Leadership;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
@@ -72,6 +73,7 @@ public final class ClusterNode implements AutoCloseable {
     private EmbeddedDriver driver;
     private Archive archive;
     private EventSync eventSync;
+    private ConsensusGuard guard;
     private Aeron consensusClient;
     private Aeron serviceClient;
     private ConsensusModule consensusModule;
@@ -308,17 +310,20 @@ public final class ClusterNode implements AutoCloseable {
         archive = contexts.launchArchive(driver);
         eventSync = new EventSync(archive.context());
         eventSync.start(contexts.name(), view, this::onServiceFailure);
-        consensusClient = Aeron.connect(contexts.client(driver));
+        guard = new ConsensusGuard(folder.path(), this::onConflict);
+        consensusClient = Aeron.connect(contexts.client(driver).awaitingIdleStrategy(guard.withHeartbeats(driver.idleStrategy())));
         final DeferredSnapshots deferred = options.members().deferredSnapshots();
         final ConsensusModule.Context consensus = contexts.consensusModule(driver, archive, consensusClient);
+        guard.guard(consensus);
         snapshotRegistry = new SnapshotRegistry(consensus, deferred);
         memory = new MemoryMonitor(contexts.name(), contexts.membersOnHost(), consensusClient);
         backgroundSnapshots = contexts.backgroundSnapshots(driver, snapshotRegistry, deferred, memory, this::isFollowing);
         leadership = contexts.leadership(driver, consensus);
         consensusModule = ConsensusModule.launch(consensus.dutyCycleTracker(new DutyCycleTracker() {
-            /** Aeron calls this on the thread of the consensus module, between two of its duty cycles. */
+            /** Aeron calls this on the thread of the consensus module, before each of its duty cycles. */
             @Override
             public void reportMeasurement(final long durationNs) {
+                pollGuard(consensus.clusterClock().timeNanos());
                 snapshotRegistry.poll();
                 leadership.poll(System.nanoTime());
             }
@@ -338,6 +343,15 @@ public final class ClusterNode implements AutoCloseable {
         housekeeping = Housekeeping.start(options.members().housekeeping(), folder, contexts, driver, view, stuckJoin,
             this::onLeftBehind, () -> checkElection(view), this::isFollowing, snapshotRegistry, memory);
         backgroundSnapshots.start();
+    }
+
+    /** Aeron would log an exception and go on unguarded. */
+    private void pollGuard(final long nowNs) {
+        try {
+            guard.poll(nowNs);
+        } catch (final RuntimeException failure) {
+            throw new AgentTerminationException("the rules of an election cannot be enforced", failure);
+        }
     }
 
     private void checkElection(final HousekeepingView view) {
@@ -417,6 +431,12 @@ public final class ClusterNode implements AutoCloseable {
         }
     }
 
+    private void onConflict(final String conflict) {
+        final String reason = conflict + ". It has kept them";
+        folder.refuse("member " + memberId + " was stopped: " + reason);
+        fail(new NodeException(MemberExit.CONFLICT, reason));
+    }
+
     private void onLeftBehind() {
         fail(new NodeException(MemberExit.LEFT_BEHIND, "it was down or behind for so long that the others have removed log that "
             + "it lacks (--log-history-max). ./bourse cluster replace " + memberId + " gives it a copy of their data"));
@@ -472,7 +492,7 @@ public final class ClusterNode implements AutoCloseable {
         try {
             CloseHelper.closeAll(
                 backgroundSnapshots, reporter, housekeeping, container, serviceClient, consensusModule, securityCounters,
-                consensusClient, archive, eventSync, driver, contexts);
+                consensusClient, guard, archive, eventSync, driver, contexts);
             final boolean isClean;
             synchronized (lock) {
                 isClean = failure == null;
