@@ -23,32 +23,38 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Runs members as separate processes on free ports, so that tests can kill them. */
-final class MemberProcesses implements AutoCloseable {
+public final class MemberProcesses implements AutoCloseable {
     private static final long AWAIT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final Path folder;
     private final ClusterEndpoints endpoints;
     private final Process[] processes;
     private final ClusterKey clusterKey;
-    private final int leaderTimeoutMs;
+    private final List<String> program;
 
     MemberProcesses(final Path folder, final int memberCount) {
         this(folder, memberCount, 2_000);
     }
 
     MemberProcesses(final Path folder, final int memberCount, final int leaderTimeoutMs) {
-        this.leaderTimeoutMs = leaderTimeoutMs;
+        this(folder, Collections.nCopies(memberCount, "localhost"),
+            List.of("-cp", classPath(), ClusterNode.class.getName(), "--leader-timeout", "" + leaderTimeoutMs));
+    }
+
+    /** @param program options of Java, a main class that takes the arguments of a member, and its first arguments */
+    public MemberProcesses(final Path folder, final List<String> hosts, final List<String> program) {
+        this.program = program;
         this.folder = folder;
         try {
             this.clusterKey = ClusterKey.readOrCreate(folder.resolve("cluster-key"));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
-        this.processes = new Process[memberCount];
-        this.endpoints = new ClusterEndpoints(Collections.nCopies(memberCount, "localhost"), FreePorts.clusterBlock(memberCount));
+        this.processes = new Process[hosts.size()];
+        this.endpoints = new ClusterEndpoints(hosts, FreePorts.clusterBlock(hosts.size()));
     }
 
-    static void await(final String what, final BooleanSupplier condition) {
+    public static void await(final String what, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + AWAIT_TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs >= 0) {
@@ -58,25 +64,30 @@ final class MemberProcesses implements AutoCloseable {
         }
     }
 
-    PrincipalKey key(final int gatewayId) {
-        return clusterKey.principal("gw-" + gatewayId);
+    public PrincipalKey key(final int gatewayId) {
+        return key("gw-" + gatewayId);
     }
 
-    ClusterEndpoints endpoints() {
+    public PrincipalKey key(final String principal) {
+        return clusterKey.principal(principal);
+    }
+
+    public ClusterEndpoints endpoints() {
         return endpoints;
     }
 
-    void startAll() {
+    public void startAll() {
         for (int i = 0; i < processes.length; i++) {
             start(i);
         }
     }
 
-    void start(final int memberId) {
+    public void start(final int memberId) {
         final List<String> command = new ArrayList<>(List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-            "--add-opens", "java.base/java.util.zip=ALL-UNNAMED", "-cp", classPath(), ClusterNode.class.getName()));
+            "--add-opens", "java.base/java.util.zip=ALL-UNNAMED", "--enable-native-access=ALL-UNNAMED"));
+        command.addAll(program);
         command.addAll(List.of(arguments(memberId)));
         try {
             processes[memberId] = new ProcessBuilder(command)
@@ -93,7 +104,7 @@ final class MemberProcesses implements AutoCloseable {
             "--member-id", "" + memberId, "--cluster-hosts", String.join(",", endpoints.hosts()),
             "--cluster-port-base", "" + endpoints.portBase(), "--data-dir", dataDir(memberId).toString(),
             "--cluster-key-file", folder.resolve("cluster-key").toString(), "--durability", "process",
-            "--leader-timeout", "" + leaderTimeoutMs, "--snapshot-interval", "0", "--aeron-dir", aeronDir(memberId).toString()};
+            "--snapshot-interval", "0", "--aeron-dir", aeronDir(memberId).toString()};
     }
 
     /** Returns the member that reports itself as leader, or -1. */
@@ -106,8 +117,13 @@ final class MemberProcesses implements AutoCloseable {
         return -1;
     }
 
-    HandoverOutcome handOver(final int leader, final OptionalInt successorId) {
+    public HandoverOutcome handOver(final int leader, final OptionalInt successorId) {
         return HandoverToggle.request(aeronDir(leader), successorId, processes[leader]::isAlive);
+    }
+
+    /** The exit code of the member's process, if that has ended. */
+    public OptionalInt exitCode(final int memberId) {
+        return processes[memberId].isAlive() ? OptionalInt.empty() : OptionalInt.of(processes[memberId].exitValue());
     }
 
     /** Stops the member with SIGTERM. */
@@ -151,12 +167,12 @@ final class MemberProcesses implements AutoCloseable {
         return folder.resolve("aeron-" + memberId);
     }
 
-    private Path dataDir(final int memberId) {
+    public Path dataDir(final int memberId) {
         return folder.resolve("member-" + memberId);
     }
 
     /** Surefire may have put the class path into the manifest of one jar, which works for other processes as well. */
-    private static String classPath() {
+    public static String classPath() {
         return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     }
 }

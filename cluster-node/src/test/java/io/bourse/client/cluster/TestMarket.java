@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A market with two well-funded accounts. */
-final class TestMarket {
+public final class TestMarket {
     static final long AMOUNT = 1_000_000_000_000_000L;
     private static final long TIMEOUT_SECONDS = 30;
 
@@ -27,7 +27,7 @@ final class TestMarket {
     final long buyer;
     final long seller;
 
-    TestMarket(final ClusterRequests requests) {
+    public TestMarket(final ClusterRequests requests) {
         this.requests = requests;
         baseAssetId = (int) ok(requests.operator().defineAsset("SOL", 9)).subjectId();
         quoteAssetId = (int) ok(requests.operator().defineAsset("USDC", 6)).subjectId();
@@ -50,12 +50,12 @@ final class TestMarket {
         return outcome;
     }
 
-    CompletableFuture<Outcome> buy(final long priceTicks, final long quantityLots, final String clientOrderId) {
+    public CompletableFuture<Outcome> buy(final long priceTicks, final long quantityLots, final String clientOrderId) {
         return requests.newOrder(
             buyer, instrumentId, Side.BUY, NewOrder.limit(TimeInForce.GTC, priceTicks, quantityLots, clientOrderId));
     }
 
-    CompletableFuture<Outcome> sell(final long priceTicks, final long quantityLots, final String clientOrderId) {
+    public CompletableFuture<Outcome> sell(final long priceTicks, final long quantityLots, final String clientOrderId) {
         return requests.newOrder(
             seller, instrumentId, Side.SELL, NewOrder.limit(TimeInForce.GTC, priceTicks, quantityLots, clientOrderId));
     }
