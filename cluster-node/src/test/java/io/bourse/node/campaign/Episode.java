@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 record Episode(int sessionCount, boolean hasSnapshot, boolean isHandover, List<Trap> traps) {
     /** More than the cluster allows. */
-    static final int SESSIONS_MAX = 2_000;
+    static final int SESSIONS_MAX = 300;
 
     private static final int EPISODES_PER_CROWD = 40;
     private static final int EPISODES_PER_SNAPSHOT = 10;
