@@ -49,7 +49,7 @@ final class MemberContexts implements AutoCloseable {
     static final int CORES_MAX = 3;
     static final int CLUSTER_ID = PrincipalKey.CLUSTER_ID;
 
-    private static final int SESSIONS_MAX = 1_000;
+    private static final int SESSIONS_MAX = 256;
     private static final int REPLAYS_MAX = 100;
     private static final int RECORDINGS_MAX = 100;
     /** Messages that the consensus module takes in a duty cycle. Each duty cycle costs several system calls. */

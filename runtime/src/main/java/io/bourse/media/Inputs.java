@@ -3,6 +3,7 @@ package io.bourse.media;
 import io.aeron.AeronCounters;
 import io.aeron.driver.status.StreamCounter;
 import org.agrona.collections.IntArrayList;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -20,6 +21,7 @@ public final class Inputs {
     /** For each publication the counter of its limit, then that of its position. */
     private final IntArrayList publicationIds = new IntArrayList();
     private final LongArrayList limits = new LongArrayList();
+    private final Long2LongHashMap endIdByRegistrationId = new Long2LongHashMap(NONE);
     private long sum;
 
     private Inputs(final long clientId, final int replacedStreamId, final int counterTypeId) {
@@ -53,6 +55,7 @@ public final class Inputs {
         sourceIds.clear();
         publicationIds.clear();
         limits.clear();
+        findEnds(counters);
         for (int id = 0; isUsed(counters, id); id++) {
             final int typeId = typeOf(counters, id);
             final boolean isOwn = clientId == NONE || counters.getCounterOwnerId(id) == clientId;
@@ -60,10 +63,10 @@ public final class Inputs {
                 sourceIds.addInt(id);
             } else if (isOwn && typeId == AeronCounters.DRIVER_SUBSCRIBER_POSITION_TYPE_ID &&
                 streamOf(counters, id) != replacedStreamId) {
-                sourceIds.addInt(positionOf(counters, counters.getCounterReferenceId(id), id));
+                sourceIds.addInt(endOf(counters.getCounterReferenceId(id), id));
             } else if (isOwn && typeId == AeronCounters.DRIVER_PUBLISHER_LIMIT_TYPE_ID) {
                 publicationIds.addInt(id);
-                publicationIds.addInt(positionOf(counters, counters.getCounterRegistrationId(id), id));
+                publicationIds.addInt(endOf(counters.getCounterRegistrationId(id), id));
                 limits.addLong(counters.getCounterValue(id));
             }
         }
@@ -90,16 +93,19 @@ public final class Inputs {
         return sum;
     }
 
-    /** The counter of the end of a publication or an image. */
-    private static int positionOf(final CountersReader counters, final long registrationId, final int otherwise) {
+    private void findEnds(final CountersReader counters) {
+        endIdByRegistrationId.clear();
         for (int id = 0; isUsed(counters, id); id++) {
             final int typeId = typeOf(counters, id);
-            if ((typeId == AeronCounters.DRIVER_PUBLISHER_POS_TYPE_ID || typeId == AeronCounters.DRIVER_RECEIVER_POS_TYPE_ID) &&
-                counters.getCounterRegistrationId(id) == registrationId) {
-                return id;
+            if (typeId == AeronCounters.DRIVER_PUBLISHER_POS_TYPE_ID || typeId == AeronCounters.DRIVER_RECEIVER_POS_TYPE_ID) {
+                endIdByRegistrationId.put(counters.getCounterRegistrationId(id), id);
             }
         }
-        return otherwise;
+    }
+
+    /** The counter of the end of a publication or an image. */
+    private int endOf(final long registrationId, final int otherwise) {
+        return (int) endIdByRegistrationId.getOrDefault(registrationId, otherwise);
     }
 
     private static boolean isUsed(final CountersReader counters, final int id) {
