@@ -32,6 +32,7 @@ public final class AeronTransport implements ClusterTransport {
     private final AeronConnection connection;
     private final ClusterEndpoints endpoints;
     private final PrincipalKey key;
+    private final String programAlias = EgressStreams.newProgramAlias();
     /** Null if the agent has a thread of its own. */
     private EmbeddedDriver.SharedThread sharedThread;
 
@@ -64,7 +65,7 @@ public final class AeronTransport implements ClusterTransport {
             .ownsAeronClient(false)
             .ingressChannel(INGRESS_CHANNEL)
             .ingressEndpoints(endpoints.ingressEndpoints())
-            .egressChannel("aeron:udp?endpoint=" + localAddress() + ":0|term-length=1m")
+            .egressChannel("aeron:udp?endpoint=" + localAddress() + ":0|term-length=1m" + programAlias)
             .egressStreamId(EgressStreams.newId())
             .egressListener(listener)
             .idleStrategy(sharedThread == null ? new BackoffIdleStrategy() : sharedThread)

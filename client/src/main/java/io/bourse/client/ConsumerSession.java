@@ -44,6 +44,7 @@ public final class ConsumerSession implements AutoCloseable {
     private final ConsumerProgressEncoder progress = new ConsumerProgressEncoder();
     private final RequestMarketSnapshotEncoder marketSnapshot = new RequestMarketSnapshotEncoder();
     private final Listener listener = new Listener();
+    private final String programAlias = EgressStreams.newProgramAlias();
     private final Aeron aeron;
     private final ClusterEndpoints endpoints;
     private final PrincipalKey key;
@@ -135,7 +136,7 @@ public final class ConsumerSession implements AutoCloseable {
                 .ownsAeronClient(false)
                 .ingressChannel(INGRESS_CHANNEL)
                 .ingressEndpoints(endpoints.ingressEndpoints())
-                .egressChannel("aeron:udp?endpoint=" + ArchiveEvents.localEndpoint(channel))
+                .egressChannel("aeron:udp?endpoint=" + ArchiveEvents.localEndpoint(channel) + programAlias)
                 .egressStreamId(EgressStreams.newId())
                 .egressListener(listener)
                 .credentialsSupplier(new PrincipalCredentials(key))

@@ -2,6 +2,7 @@ package io.bourse.node;
 
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
+import io.bourse.media.EgressStreams;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.StateReportEncoder;
 import io.bourse.service.StateAuditListener;
@@ -46,6 +47,7 @@ final class StateReporter implements StateAuditListener, AutoCloseable {
     private final UnsafeBuffer encoded = new UnsafeBuffer(new byte[REPORT_LENGTH]);
     private final StateReportEncoder encoder = new StateReportEncoder();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final String programAlias = EgressStreams.newProgramAlias();
     private final int hashVersion;
     private final BooleanSupplier isFollowing;
     private final Supplier<Aeron> newClient;
@@ -168,7 +170,9 @@ final class StateReporter implements StateAuditListener, AutoCloseable {
         if (aeron == null) {
             aeron = newClient.get();
         }
-        attempt = AeronCluster.asyncConnect(newSession.get()
+        final AeronCluster.Context settings = newSession.get();
+        attempt = AeronCluster.asyncConnect(settings
+            .egressChannel(settings.egressChannel() + programAlias)
             .aeron(aeron)
             .egressListener((clusterSessionId, timestamp, buffer, offset, length, frame) -> { })
             .messageTimeoutNs(CONNECT_TIMEOUT_NS));

@@ -138,6 +138,11 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
 
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp) {
+        try {
+            AbandonedSessions.close(cluster, session);
+        } catch (final Throwable failure) {
+            throw failStop(failure);
+        }
         onSession(timestamp);
     }
 

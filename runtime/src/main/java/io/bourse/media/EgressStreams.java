@@ -1,5 +1,8 @@
 package io.bourse.media;
 
+import io.aeron.CommonContext;
+
+import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -17,5 +20,13 @@ public final class EgressStreams {
     /** The id for one attempt to connect. It is random, because other processes use the same ports. */
     public static int newId() {
         return ThreadLocalRandom.current().nextInt(FIRST_ID, Integer.MAX_VALUE);
+    }
+
+    /**
+     * A parameter that a program appends to the egress channel of each of its sessions. The leader closes a session when a later
+     * one has the same principal and alias, because a program cannot close its session with a leader that is gone.
+     */
+    public static String newProgramAlias() {
+        return "|" + CommonContext.ALIAS_PARAM_NAME + "=" + UUID.randomUUID();
     }
 }

@@ -43,15 +43,16 @@ final class EgressSession implements ClientSession {
         return false;
     }
 
+    /** Only one program runs under each name. */
+    @Override
+    public String responseChannel() {
+        return "aeron:udp?alias=" + new String(principal, StandardCharsets.US_ASCII);
+    }
+
     // ---- what the service does not use
 
     @Override
     public int responseStreamId() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public String responseChannel() {
         throw new UnsupportedOperationException();
     }
 

@@ -189,6 +189,11 @@ public final class ReplicatedLog {
         }
     }
 
+    /** The leader's service asks for this while it executes an entry, and the request takes effect afterwards. */
+    void onServiceClose(final long sessionId, final long askedInTermId) {
+        scheduler.after(0, () -> onClose(sessionId, askedInTermId));
+    }
+
     private boolean accepts(final long sessionId, final long sentInTermId) {
         return isLeaderRunning() && sentInTermId == termId && heardNs.containsKey(sessionId);
     }

@@ -137,6 +137,12 @@ final class ServiceContainer implements Cluster {
         return logPosition();
     }
 
+    @Override
+    public boolean closeClientSession(final long sessionId) {
+        log.onServiceClose(sessionId, termId);
+        return true;
+    }
+
     static List<DirectBuffer> collect(final Consumer<SnapshotSink> writer) {
         final List<DirectBuffer> messages = new ArrayList<>();
         writer.accept((message, length) -> {
@@ -228,11 +234,6 @@ final class ServiceContainer implements Cluster {
 
     @Override
     public ClusteredServiceContainer.Context context() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean closeClientSession(final long sessionId) {
         throw new UnsupportedOperationException();
     }
 
