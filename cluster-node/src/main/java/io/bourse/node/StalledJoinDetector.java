@@ -24,6 +24,9 @@ final class StalledJoinDetector {
     private static final Pattern REFUSAL =
         Pattern.compile("cannot extend recording \\d+ image\\.joinPosition=\\d+ != rec\\.stopPosition=\\d+");
 
+    /** The service and the consensus module disagree on their position, and each would wait for the other for ever. */
+    private static final Pattern OUT_OF_STEP = Pattern.compile("Cluster log must be contiguous|ack out of sequence");
+
     private static final String NO_LOG = "failed to join catchup log";
 
     private String last = "";
@@ -33,8 +36,11 @@ final class StalledJoinDetector {
     private long waitingSinceNs;
     private long waitingPosition;
 
-    /** Whether this error is at least the {@link #REFUSALS_MAX}th refusal in a row at the same position. */
+    /** Whether the service has lost step, or this is at least the {@link #REFUSALS_MAX}th refusal in a row at one position. */
     synchronized boolean isStuck(final Throwable error) {
+        if (OUT_OF_STEP.matcher(String.valueOf(error.getMessage())).find()) {
+            return true;
+        }
         final var matcher = REFUSAL.matcher(String.valueOf(error.getMessage()));
         if (!matcher.find()) {
             return false;

@@ -22,6 +22,12 @@ class StalledJoinDetectorTest {
     }
 
     @Test
+    void shouldEndAMemberWhoseServiceHasLostStep() {
+        assertTrue(stuckJoin.isStuck(new AeronException(
+            "Cluster log must be contiguous for joining image: expectedPosition=988256 joinPosition=998464")));
+    }
+
+    @Test
     void shouldLetAMemberGoOnThatIsRefusedAtOtherPlaces() {
         for (int i = 0; i < 10; i++) {
             assertFalse(stuckJoin.isStuck(refusal(267_072 + 96 * i, 266_976)));

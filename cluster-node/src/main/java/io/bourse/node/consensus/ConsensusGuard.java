@@ -86,7 +86,7 @@ public final class ConsensusGuard implements AutoCloseable {
         cycleStartNs = nowNs;
         heartbeatNs = nowNs;
         align();
-        followerRules.checkLeader(state());
+        followerRules.checkLeader(state(), nowNs);
     }
 
     /**
@@ -111,6 +111,15 @@ public final class ConsensusGuard implements AutoCloseable {
                 waiting.reset();
             }
         };
+    }
+
+    /** The state of this member's own ballot. Only the thread of the consensus module may call this, after {@link #poll}. */
+    public Ballot ballot() {
+        if (state() != ElectionState.CANDIDATE_BALLOT) {
+            return Ballot.NONE;
+        }
+        final long termId = internals.get(Variable.NEWEST_TERM_ID);
+        return ClusterMember.isQuorumLeader(internals.members(), termId) ? Ballot.WON : Ballot.OPEN;
     }
 
     /** Call this after the consensus module has ended. */

@@ -21,9 +21,12 @@ final class FollowerRules {
     private final CommitMark committed;
     private final Outbox outbox;
     private final Consumer<String> onConflict;
+    private final long leaderTimeoutNs;
     private long followedTermId = Aeron.NULL_VALUE;
     private long followedTermBase;
     private long leaderHeardNs;
+    private long executedPosition = Aeron.NULL_VALUE;
+    private long executedTermId;
 
     FollowerRules(
         final ConsensusModule.Context module, final ModuleInternals internals, final CommitMark committed, final Outbox outbox,
@@ -34,6 +37,7 @@ final class FollowerRules {
         this.outbox = outbox;
         this.onConflict = onConflict;
         terms = new Terms(module);
+        leaderTimeoutNs = module.leaderHeartbeatTimeoutNs();
     }
 
     /** Returns whether Aeron may see the announcement of a leader, which this method may edit. */
@@ -63,6 +67,7 @@ final class FollowerRules {
 
     /** Corrects the election before its next step. */
     void align(final ElectionState state) {
+        alignExecutedTerm(state);
         if (state == ElectionState.CANVASS) {
             // A replay makes Aeron forget the later terms of the log, and the member would vote as if it lacked them.
             terms.endAt(internals.get(Variable.LOG_END));
@@ -80,11 +85,25 @@ final class FollowerRules {
     }
 
     /** Aeron would wait for ever for the first commit position of a leader that has failed. */
-    void checkLeader(final ElectionState state) {
-        final long nowNs = module.clusterClock().timeNanos();
+    void checkLeader(final ElectionState state, final long nowNs) {
         if (state == ElectionState.FOLLOWER_REPLAY && internals.get(Variable.NOTIFIED_COMMIT_POSITION) == 0 &&
-            nowNs - leaderHeardNs > module.leaderHeartbeatTimeoutNs()) {
+            nowNs - leaderHeardNs > leaderTimeoutNs) {
             internals.restartElection(nowNs, "leader heartbeat timeout while awaiting its commit position");
+        }
+    }
+
+    /**
+     * A member that has joined a term, but has executed nothing of it, may get further entries of the term before. Aeron would
+     * skip a snapshot among those while the service takes it, and the two would never join a log again.
+     */
+    private void alignExecutedTerm(final ElectionState state) {
+        final long position = module.commitPositionCounter().getPlain();
+        final long termId = module.leadershipTermIdCounter().getPlain();
+        if (position != executedPosition) {
+            executedPosition = position;
+            executedTermId = termId;
+        } else if (state == ElectionState.CANVASS && termId != executedTermId) {
+            internals.executedTermId(executedTermId);
         }
     }
 

@@ -23,6 +23,7 @@ final class ModuleInternals {
     private static final Field MEMBERS = field("ConsensusModuleAgent", "activeMembers");
     private static final Field ELECTION = field("ConsensusModuleAgent", "election");
     private static final Method HANDLE_ERROR = method("Election", "handleError", long.class, Throwable.class);
+    private static final Method SET_TERM = method("ConsensusModuleAgent", "leadershipTermId", long.class);
     private static final Method REMOVE_ENTRY = method("RecordingLog", "removeEntry", long.class, int.class);
 
     /** The numbers that an election keeps. */
@@ -75,6 +76,11 @@ final class ModuleInternals {
         } catch (final IllegalAccessException failure) {
             throw new IllegalStateException(failure);
         }
+    }
+
+    /** Sets the term to which the module takes the next entries of its log to belong. */
+    void executedTermId(final long termId) {
+        call(SET_TERM, agent, termId);
     }
 
     /** Lets the election begin again, as Aeron does after a timeout. */
