@@ -311,7 +311,8 @@ public final class ClusterNode implements AutoCloseable {
         eventSync = new EventSync(archive.context());
         eventSync.start(contexts.name(), view, this::onServiceFailure);
         guard = new ConsensusGuard(folder.path(), this::onConflict);
-        consensusClient = Aeron.connect(contexts.client(driver).awaitingIdleStrategy(guard.withHeartbeats(driver.idleStrategy())));
+        consensusClient = Aeron.connect(
+            contexts.client(driver).awaitingIdleStrategy(guard.withHeartbeats(driver.idleStrategy())));
         final DeferredSnapshots deferred = options.members().deferredSnapshots();
         final ConsensusModule.Context consensus = contexts.consensusModule(driver, archive, consensusClient);
         guard.guard(consensus);
@@ -325,7 +326,7 @@ public final class ClusterNode implements AutoCloseable {
             public void reportMeasurement(final long durationNs) {
                 pollGuard(consensus.clusterClock().timeNanos());
                 snapshotRegistry.poll();
-                leadership.poll(System.nanoTime());
+                leadership.poll(guard.ballot(), System.nanoTime());
             }
         }));
         serviceClient = Aeron.connect(contexts.client(driver));

@@ -1,70 +1,62 @@
 package io.bourse.node.election;
 
+import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.service.Cluster;
-import io.bourse.media.EmbeddedDriver;
+import io.bourse.node.consensus.Ballot;
 import io.bourse.schema.members.Activity;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Ends each wait of an election as soon as the other members report that it has served its purpose. Aeron reads these settings
- * at every step. A wrong or missing report can only make a ballot fail, which Aeron then repeats.
+ * Decides who stands for election, and ends each wait of an election as soon as the other members report that it has served its
+ * purpose. Aeron reads these settings at every step. A wrong or missing report can only delay a ballot or make it fail.
  */
 final class Elections {
     /** How often a member repeats its log position while it looks for a majority. */
     private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** The turns that a member passes if most members run an earlier release. */
-    private static final int NEWER_RELEASE_TURNS = 6;
+    /** The election timeouts for which a member lets the others go first if it resigns or leaves. */
+    private static final int LEAVING_TIMEOUTS = 3;
+    /** The same if most members run an earlier release, and would stop under it. */
+    private static final int NEWER_RELEASE_TIMEOUTS = 6;
     /** The longest wait for a leader, which is also the highest value of {@code --leader-timeout}. */
     private static final long LEADER_WAIT_NS_MAX = TimeUnit.SECONDS.toNanos(10);
+    /** A member does not stand while another one is appointed, and no member has this id. */
+    private static final int ABSTAIN = Integer.MAX_VALUE;
 
     private final ConsensusModule.Context module;
-    private final Peers peers;
-    private final EmbeddedDriver driver;
+    private final Runnable announceLog;
+    private final int memberCount;
     private final long electionTimeoutNs;
     private final long leaderTimeoutNs;
     private long leaderWaitNs;
+    private long openSinceNs;
+    private boolean isOpen;
     private boolean hasBeenSettled;
-    private boolean hasStood;
     private boolean hasAnnouncedLog;
 
-    /** @param status of this member at the time of the call */
-    Elections(
-        final ConsensusModule.Context module, final Peers peers, final EmbeddedDriver driver,
-        final Supplier<MemberStatus> status) {
+    /** @param announceLog tells the followers at once that the stream of a new leader's log has begun */
+    Elections(final ConsensusModule.Context module, final Runnable announceLog) {
         this.module = module;
-        this.peers = peers;
-        this.driver = driver;
+        this.announceLog = announceLog;
+        memberCount = ClusterMember.parse(module.clusterMembers()).length;
         electionTimeoutNs = module.electionTimeoutNs();
         leaderTimeoutNs = module.leaderHeartbeatTimeoutNs();
         leaderWaitNs = leaderTimeoutNs;
-        module.random(new Random(ThreadLocalRandom.current().nextLong()) {
-            /** Aeron waits for this multiple of half an election timeout before the member stands. */
-            @Override
-            public double nextDouble() {
-                final int turn = turn(status.get(), peers.present());
-                final double multiple = hasStood ? turn + super.nextDouble() : turn;
-                hasStood = true;
-                return multiple;
-            }
-        });
     }
 
     /** The election is over. */
     void onSettled() {
         hasBeenSettled = true;
-        hasStood = false;
+        isOpen = false;
         hasAnnouncedLog = false;
         leaderWaitNs = leaderTimeoutNs;
         // Not at the start, where Aeron would look up a missing host with each status.
         module.electionStatusIntervalNs(STATUS_INTERVAL_NS);
         module.electionTimeoutNs(electionTimeoutNs).leaderHeartbeatTimeoutNs(leaderTimeoutNs);
+        // The first step of the next election comes before this class hears of it.
+        module.appointedLeaderId(ABSTAIN);
     }
 
     /**
@@ -78,51 +70,54 @@ final class Elections {
         }
     }
 
-    /** Prepares the next step of an election. */
-    void onElecting(final MemberStatus own) {
-        final List<MemberStatus> others = peers.present();
+    /**
+     * Prepares the next step of an election.
+     *
+     * @param others the members that are present
+     */
+    void onElecting(final MemberStatus own, final Ballot ballot, final List<MemberStatus> others, final long nowNs) {
+        final int successorId = successorId(own, others);
+        if (!isOpen || successorId != MemberStatus.NOBODY) {
+            isOpen = true;
+            openSinceNs = nowNs;
+        }
+        final boolean isSuccessor = successorId == own.memberId();
+        final boolean stands = successorId == MemberStatus.NOBODY ? nowNs - openSinceNs >= restraintNs(own, others) : isSuccessor;
+        module.appointedLeaderId(stands ? MemberStatus.NOBODY : ABSTAIN);
+
+        // A successor has no rival, so it waits neither for the leader that has resigned, nor for a random time.
+        final boolean isHurrying = isSuccessor && own.activity() == Activity.ELECTING && ballot == Ballot.NONE;
+        module.leaderHeartbeatTimeoutNs(isHurrying ? 0 : leaderWaitNs);
         // Aeron would wait for the votes of absent members too.
-        module.electionTimeoutNs(isCandidate() && isMajority(others, Activity.VOTED) ? 0 : electionTimeoutNs);
-        // While a member is absent, Aeron would wait for a leader that is known to have resigned.
-        final boolean isResigned = successorId(own) != MemberStatus.NOBODY && own.activity() == Activity.ELECTING;
-        module.leaderHeartbeatTimeoutNs(isResigned && others.size() < peers.memberCount() - 1 ? 0 : leaderWaitNs);
+        module.electionTimeoutNs(isHurrying || ballot == Ballot.WON ? 0 : electionTimeoutNs);
         if (own.activity() == Activity.ELECTED && !hasAnnouncedLog && areAwaitingLog(others)) {
             hasAnnouncedLog = true;
-            driver.announceStreams();
+            announceLog.run();
         }
     }
 
-    /**
-     * Members stand one after the other, so that the first usually wins at once: the successor, the others by their ids, and
-     * last those that resign or leave. An upgraded member lets the others go first while its victory would stop a majority.
-     */
-    private int turn(final MemberStatus own, final List<MemberStatus> others) {
-        final int successorId = successorId(own);
-        final Comparator<MemberStatus> order = Comparator.comparing((MemberStatus member) -> member.memberId() != successorId)
-            .thenComparing(member -> member.isLeaving() || member.successorId() != MemberStatus.NOBODY)
-            .thenComparingInt(MemberStatus::memberId);
-        // A follower has not noticed the election yet, whereas a leader that has not noticed it has failed.
-        final long earlierCount = others.stream().filter(other -> other.activity() != Activity.LEADING)
-            .filter(other -> order.compare(other, own) < 0).count();
-        final boolean canLead = peers.isMajority(1 + others.stream().filter(other -> other.canFollow(own)).count());
-        return (int) earlierCount + (hasBeenSettled && !canLead ? NEWER_RELEASE_TURNS : 0);
+    /** The member to which a leader hands over, unless that member has fallen silent. */
+    private static int successorId(final MemberStatus own, final List<MemberStatus> others) {
+        final List<MemberStatus> all = Stream.concat(Stream.of(own), others.stream()).toList();
+        return all.stream().mapToInt(MemberStatus::successorId)
+            .filter(id -> all.stream().anyMatch(member -> member.memberId() == id)).findFirst().orElse(MemberStatus.NOBODY);
     }
 
-    private int successorId(final MemberStatus own) {
-        return own.successorId() == MemberStatus.NOBODY ? peers.successorId() : own.successorId();
-    }
-
-    private boolean isCandidate() {
-        return module.clusterNodeRoleCounter().getPlain() == Cluster.Role.CANDIDATE.code();
+    /** How long the member lets the others go first. It stands afterwards, because it may be the only one that can win. */
+    private long restraintNs(final MemberStatus own, final List<MemberStatus> others) {
+        if (hasBeenSettled && !isMajority(1 + others.stream().filter(other -> other.canFollow(own)).count())) {
+            return NEWER_RELEASE_TIMEOUTS * electionTimeoutNs;
+        }
+        return own.isLeaving() || own.successorId() != MemberStatus.NOBODY ? LEAVING_TIMEOUTS * electionTimeoutNs : 0;
     }
 
     /** A follower that subscribes after the log has begun must catch up from the archive, so the leader waits for all voters. */
     private boolean areAwaitingLog(final List<MemberStatus> others) {
-        return isMajority(others, Activity.AWAITING_LOG) &&
+        return isMajority(1 + others.stream().filter(other -> other.activity() == Activity.AWAITING_LOG).count()) &&
             others.stream().allMatch(other -> other.isSettled() || other.activity() == Activity.AWAITING_LOG);
     }
 
-    private boolean isMajority(final List<MemberStatus> others, final Activity activity) {
-        return peers.isMajority(1 + others.stream().filter(other -> other.activity() == activity).count());
+    private boolean isMajority(final long count) {
+        return count > memberCount / 2;
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /**
  * The steps of a leader that hands over. It takes no further commands, and waits until its successor has committed all that it
  * has accepted. It then stops the recording of its log, upon which Aeron makes it resign and ends the log's stream. The followers
- * see that end and hold an election at once, in which the successor stands first. Gateways resend what was not accepted.
+ * see that end and hold an election at once, in which only the successor stands. Gateways resend what was not accepted.
  */
 final class Handover {
     /** Longest time of a step. */
@@ -39,6 +39,7 @@ final class Handover {
     private final long finishingNsMax;
     private Step step = Step.NONE;
     private AeronArchive archive;
+    private int wantedId;
     private int successorId = MemberStatus.NOBODY;
     private long ownTermId;
     private long startNs;
@@ -79,7 +80,8 @@ final class Handover {
             toggle.respond(HandoverOutcome.NOT_LEADER);
             return;
         }
-        final Successor successor = Successor.of(own, peers.present(), peers.memberCount(), toggle.wantedId());
+        wantedId = toggle.wantedId();
+        final Successor successor = Successor.of(own, peers.present(), peers.memberCount(), wantedId);
         if (successor.refusal().isPresent()) {
             toggle.respond(successor.refusal().get());
             return;
@@ -107,7 +109,9 @@ final class Handover {
         }
         final long earlierEndPosition = logEndPosition;
         logEndPosition = Counters.publishedPosition(module.aeron().countersReader(), module.logStreamId());
-        if (archive != null && logEndPosition == earlierEndPosition && isCommitted(own)) {
+        final Successor successor = confirmedSuccessor(own);
+        if (archive != null && logEndPosition == earlierEndPosition && successor.refusal().isEmpty()) {
+            successorId = successor.memberId();
             enter(Step.RESIGNING, nowNs);
             archive.tryStopRecordingByIdentity(module.recordingLog().findLastTermRecordingId());
         } else if (nowNs - stepNs > finishingNsMax) {
@@ -117,11 +121,10 @@ final class Handover {
     }
 
     /** A member may have died since its last status, so only those count that have reported since the beginning. */
-    private boolean isCommitted(final MemberStatus own) {
-        final List<MemberStatus> complete =
-            peers.heardSince(startNs).stream().filter(member -> member.commitPosition() >= logEndPosition).toList();
-        return complete.stream().anyMatch(member -> member.memberId() == successorId) &&
-            peers.isMajority(complete.size() + (own.isLeaving() ? 0 : 1));
+    private Successor confirmedSuccessor(final MemberStatus own) {
+        final List<MemberStatus> alive = peers.heardSince(startNs);
+        return Successor.of(own, peers.present(), peers.memberCount(), wantedId,
+            member -> alive.contains(member) && member.commitPosition() >= logEndPosition);
     }
 
     private void resign(final MemberStatus own, final long nowNs) {

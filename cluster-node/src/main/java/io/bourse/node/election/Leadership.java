@@ -6,6 +6,7 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.node.consensus.Ballot;
 import io.bourse.schema.members.Activity;
 import org.agrona.concurrent.IdleStrategy;
 import org.slf4j.Logger;
@@ -53,12 +54,12 @@ public final class Leadership {
         aeronDirectory = Path.of(driver.aeronDirectoryName());
         idleStrategy = driver.idleStrategy();
         peers = new Peers(module.aeron(), endpoints, module.clusterMemberId());
-        elections = new Elections(module, peers, driver, () -> status(activity()));
+        elections = new Elections(module, driver::announceStreams);
         handover = new Handover(module, peers, driver, newArchiveClient);
     }
 
     /** The thread of the consensus module calls this between two of its duty cycles. */
-    public void poll(final long nowNs) {
+    public void poll(final Ballot ballot, final long nowNs) {
         final Activity activity = activity();
         final boolean hasChanged = own == null || own.activity() != activity;
         if (activity == Activity.ELECTING && wasJoining()) {
@@ -73,7 +74,7 @@ public final class Leadership {
             LOGGER.debug("member {} is {} in term {}", own.memberId(), activity, own.leadershipTermId());
         }
         if (!own.isSettled()) {
-            elections.onElecting(own);
+            elections.onElecting(own, ballot, peers.present(), nowNs);
         } else if (hasChanged) {
             elections.onSettled();
         }

@@ -5,6 +5,7 @@ import io.bourse.schema.members.Activity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The follower that takes over from a leader, or the reason why none can.
@@ -17,6 +18,13 @@ record Successor(int memberId, Optional<HandoverOutcome> refusal) {
 
     /** @param wantedId the member that an operator has chosen, or {@link MemberStatus#NOBODY} for any */
     static Successor of(final MemberStatus leader, final List<MemberStatus> present, final int memberCount, final int wantedId) {
+        return of(leader, present, memberCount, wantedId, _ -> true);
+    }
+
+    /** Like the above, but only members that have confirmed the end of the log count as ready. */
+    static Successor of(
+        final MemberStatus leader, final List<MemberStatus> present, final int memberCount, final int wantedId,
+        final Predicate<MemberStatus> hasConfirmed) {
         final List<MemberStatus> staying = present.stream().filter(member -> !member.isLeaving()).toList();
         final int neededCount = memberCount / 2 + (leader.isLeaving() ? 1 : 0);
         final List<MemberStatus> wanted =
@@ -32,7 +40,7 @@ record Successor(int memberId, Optional<HandoverOutcome> refusal) {
         if (followable.isEmpty()) {
             return refused(HandoverOutcome.NEWER_RELEASE);
         }
-        final List<MemberStatus> ready = staying.stream().filter(member -> isReady(member, leader)).toList();
+        final List<MemberStatus> ready = staying.stream().filter(member -> isReady(member, leader)).filter(hasConfirmed).toList();
         if (ready.size() < neededCount) {
             return refused(HandoverOutcome.BEHIND);
         }

@@ -1,5 +1,6 @@
 package io.bourse.client.cluster;
 
+import io.aeron.CommonContext;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
@@ -8,6 +9,7 @@ import io.bourse.node.election.HandoverOutcome;
 import io.bourse.node.election.HandoverToggle;
 import io.bourse.testing.FreePorts;
 import io.bourse.testing.Signals;
+import org.agrona.IoUtil;
 
 import java.io.File;
 import java.io.IOException;
@@ -31,6 +33,8 @@ public final class MemberProcesses implements AutoCloseable {
     private final Process[] processes;
     private final ClusterKey clusterKey;
     private final List<String> program;
+    /** In shared memory, as in production. */
+    private final String aeronDirs = CommonContext.generateRandomDirName();
 
     MemberProcesses(final Path folder, final int memberCount) {
         this(folder, memberCount, 2_000);
@@ -160,11 +164,12 @@ public final class MemberProcesses implements AutoCloseable {
             if (processes[i] != null) {
                 kill(i);
             }
+            IoUtil.delete(aeronDir(i).toFile(), true);
         }
     }
 
     private Path aeronDir(final int memberId) {
-        return folder.resolve("aeron-" + memberId);
+        return Path.of(aeronDirs + "-member-" + memberId);
     }
 
     public Path dataDir(final int memberId) {

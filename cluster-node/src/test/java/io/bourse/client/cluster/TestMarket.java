@@ -46,7 +46,9 @@ public final class TestMarket {
 
     static Outcome ok(final CompletableFuture<Outcome> future) {
         final Outcome outcome = get(future);
-        assertEquals(io.bourse.schema.ResultCode.OK, outcome.code());
+        if (!outcome.isOk()) {
+            throw new AssertionError("rejected with " + outcome.code());
+        }
         return outcome;
     }
 

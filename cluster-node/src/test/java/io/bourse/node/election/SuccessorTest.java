@@ -26,6 +26,13 @@ final class SuccessorTest {
     }
 
     @Test
+    void shouldPassOverAFollowerThatDoesNotConfirmTheEndOfTheLog() {
+        final List<MemberStatus> followers = List.of(follower(1, RELEASE, END), follower(2, RELEASE, END));
+        assertEquals(2, Successor.of(LEADER, followers, 3, NOBODY, member -> member.memberId() == 2).memberId());
+        assertRefused(HandoverOutcome.BEHIND, Successor.of(LEADER, followers, 3, 1, member -> member.memberId() == 2));
+    }
+
+    @Test
     void shouldLeaveOnlyIfTheOthersAreAMajority() {
         final List<MemberStatus> one = List.of(follower(1, RELEASE, END));
         assertEquals(1, Successor.of(LEADER, one, 3, NOBODY).memberId());

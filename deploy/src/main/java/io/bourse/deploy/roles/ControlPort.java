@@ -117,7 +117,7 @@ public final class ControlPort implements AutoCloseable {
             socket.setSoTimeout(timeoutMs);
             final String refusal = in.readUTF();
             if (!refusal.isEmpty()) {
-                throw new StartupException("member " + memberId + " refuses: " + refusal);
+                throw new StartupException("member " + memberId + ": " + refusal);
             }
             return result.read(in);
         }

@@ -99,7 +99,7 @@ public final class HandoverCommand implements Callable<Integer> {
             final HandoverOutcome outcome =
                 HandoverToggle.request(folder.aeron(Principal.MEMBER.named(leader)), successorId, () -> isRunning(leader));
             if (outcome != HandoverOutcome.DONE) {
-                throw new StartupException("member " + leader + " refuses: " + outcome.text());
+                throw new StartupException("member " + leader + ": " + outcome.text());
             }
         }
 

@@ -1,0 +1,85 @@
+package io.bourse.node.campaign;
+
+import io.bourse.client.cluster.MemberProcesses;
+import io.bourse.node.election.HandoverOutcome;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A handover is one election, which the successor wins. */
+@Timeout(240)
+@Tag("elections")
+final class HandoverUnderFaultsTest {
+    private static final int SUM_OF_IDS = 3;
+
+    private ProbedCluster cluster;
+    private Board board;
+
+    @BeforeEach
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder) throws IOException {
+        cluster = new ProbedCluster(folder, 3, MemberProcesses.classPath());
+        board = cluster.board;
+        cluster.start();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldChooseAndElectTheFollowerThatRunsWhenTheOtherHasJustStopped() {
+        for (int i = 0; i < 4; i++) {
+            final int leader = cluster.leaderId();
+            board.arm(List.of(Trap.of(Step.FOLLOWING, Fault.PAUSE, 60_000)));
+            cluster.await("the pause", () -> board.struckCount() == 1);
+
+            assertOneElection(OptionalInt.empty());
+
+            assertEquals(SUM_OF_IDS - leader - board.victim(0), cluster.leaderId());
+            board.heal(board.victim(0));
+            cluster.awaitRecovery();
+        }
+    }
+
+    @Test
+    void shouldWaitForASlowSuccessor() {
+        final int successor = (cluster.leaderId() + 1) % 3;
+        board.arm(List.of(Trap.of(Step.NOMINATE, Fault.PAUSE, 600)));
+
+        assertOneElection(OptionalInt.of(successor));
+
+        assertEquals(successor, board.victim(0));
+        assertEquals(successor, cluster.leaderId());
+    }
+
+    @Test
+    void shouldHandOverWithAsManySessionsAsTheClusterAllows() {
+        final int sessionCount = cluster.abandonSessions(300);
+        assertTrue(sessionCount > 240 && sessionCount < 300, sessionCount + " sessions");
+
+        assertOneElection(OptionalInt.empty());
+    }
+
+    private void assertOneElection(final OptionalInt successorId) {
+        final long before = board.electionCount();
+        final CompletableFuture<HandoverOutcome> outcome = cluster.handOver(successorId);
+        cluster.await("the end of the handover", outcome::isDone);
+        cluster.awaitTrade();
+        assertEquals(HandoverOutcome.DONE, outcome.join());
+        assertEquals(before + 1, board.electionCount());
+    }
+}
