@@ -1,12 +1,20 @@
 # shellcheck shell=bash
-# ./bourse chaos: runs a campaign in namespaces of its own.
+# ./bourse chaos: runs a campaign in namespaces of its own, or the campaign of elections on loopback.
 
 skip_chaos() { # reason: why hosts cannot be simulated with namespaces here
   echo "SKIPPED chaos: needs root, iproute2 and util-linux ($1); 0 faults injected"
   exit 0
 }
 
+run_elections() {
+  build_chaos >&2
+  exec "$JDK/bin/java" "${JVM_FLAGS[@]}" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx1g \
+    -cp "$TARGET/lib/*:$ROOT/tests/testing/target/classes:$ROOT/cluster-node/target/test-classes" \
+    io.bourse.node.campaign.ElectionCampaign "$@"
+}
+
 run_chaos() {
+  [ "${1:-}" != elections ] || run_elections "${@:2}"
   # Concurrent campaigns have the same process ids in their namespaces, so their perf data files would collide.
   HEAP=(-XX:+UseSerialGC -Xmx2g -XX:-UsePerfData)
   local tool jar_path classes="$ROOT/tests/system-tests/target/classes"

@@ -69,7 +69,7 @@ final class Board {
             return Optional.empty();
         }
         set(VICTIMS + (int) (next % TRAPS_MAX), memberId);
-        extendFaults(System.currentTimeMillis() + trap.durationMs());
+        extendFaults(System.currentTimeMillis() + (trap.fault() == Fault.KILL ? 0 : trap.durationMs()));
         return Optional.of(trap);
     }
 

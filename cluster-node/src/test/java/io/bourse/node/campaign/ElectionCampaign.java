@@ -23,8 +23,8 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Runs random {@link Episode}s on new clusters, one after the other, until the members have held enough elections. */
 @Command(
     name = "./bourse chaos elections", sortOptions = false, showDefaultValues = true,
-    description = "Strikes real members at the steps of their elections. It checks that no committed entry changes or vanishes, " +
-        "and that trading resumes within ten seconds of the last fault.")
+    description = "Strikes real members at the steps of their elections. It checks that no committed entry changes or " +
+        "vanishes, and that trading resumes within ten seconds of the last fault.")
 public final class ElectionCampaign implements Callable<Integer> {
     /** A cluster is replaced after so many, so that its log stays short and a failure is quick to repeat. */
     private static final int ELECTIONS_PER_CLUSTER = 50;
@@ -37,6 +37,9 @@ public final class ElectionCampaign implements Callable<Integer> {
 
     @Option(names = "--faults", split = ",", paramLabel = "FAULT", description = "The faults from which it chooses.")
     private List<Fault> faults = List.of(Fault.values());
+
+    @Option(names = "--sessions", paramLabel = "N", description = "The most cluster sessions that a program abandons at once.")
+    private int sessionsMax = 300;
 
     @Option(names = "--seed", paramLabel = "S", description = "The seed of the first cluster. Each further one adds 1.")
     private long seed = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
@@ -85,9 +88,9 @@ public final class ElectionCampaign implements Callable<Integer> {
         for (int i = 0; electionCount < wantedCount; i++) {
             runCluster(seed + i, memberCounts.get(i % memberCounts.size()));
         }
-        return "No violation in %,d elections, %,d faults and %,d orders, in %d s. The longest recovery took %,d ms. %s".formatted(
-            electionCount, faultCount, orderCount, Duration.ofNanos(System.nanoTime() - startNs).toSeconds(), longestRecoveryMs,
-            "Members restarted themselves " + ownRestartCount + " times.");
+        return ("No violation in %,d elections, %,d faults and %,d orders, in %d s. The longest recovery took %,d ms. " +
+            "Members restarted themselves %d times.").formatted(electionCount, faultCount, orderCount,
+                Duration.ofNanos(System.nanoTime() - startNs).toSeconds(), longestRecoveryMs, ownRestartCount);
     }
 
     private void runCluster(final long clusterSeed, final int memberCount) throws IOException {
@@ -99,7 +102,7 @@ public final class ElectionCampaign implements Callable<Integer> {
         try (ProbedCluster cluster = new ProbedCluster(clusterFolder, memberCount, classPath())) {
             cluster.start();
             while (cluster.board.electionCount() < Math.min(ELECTIONS_PER_CLUSTER, wantedCount - electionCount)) {
-                play(cluster, Episode.random(random, memberCount, faults), memberCount);
+                play(cluster, Episode.random(random, memberCount, faults, sessionsMax), memberCount);
             }
             electionCount += cluster.board.electionCount();
             orderCount += cluster.acknowledgedCount();
@@ -107,8 +110,9 @@ public final class ElectionCampaign implements Callable<Integer> {
             ownRestartCount += cluster.ownRestartCount();
         } catch (final AssertionError violation) {
             throw new AssertionError(("%s. The data and the logs are in %s. To repeat the faults, but not their timing, run " +
-                "./bourse chaos elections --members %d --seed %d --faults %s").formatted(violation.getMessage(), clusterFolder,
-                    memberCount, clusterSeed, String.join(",", faults.stream().map(Fault::name).toList())), violation);
+                "./bourse chaos elections --members %d --seed %d --sessions %d --faults %s").formatted(violation.getMessage(),
+                    clusterFolder, memberCount, clusterSeed, sessionsMax,
+                    String.join(",", faults.stream().map(Fault::name).toList())), violation);
         }
         IoUtil.delete(clusterFolder.toFile(), false);
     }

@@ -13,9 +13,6 @@ import java.util.stream.Stream;
  * @param isHandover   whether a handover begins the first election; otherwise the first trap does
  */
 record Episode(int sessionCount, boolean hasSnapshot, boolean isHandover, List<Trap> traps) {
-    /** More than the cluster allows. */
-    static final int SESSIONS_MAX = 300;
-
     private static final int EPISODES_PER_CROWD = 40;
     private static final int EPISODES_PER_SNAPSHOT = 10;
     private static final int FURTHER_TRAPS_MAX = 4;
@@ -31,7 +28,7 @@ record Episode(int sessionCount, boolean hasSnapshot, boolean isHandover, List<T
      * Defects need faults that fit together, which independent choices seldom do. So half of the traps repeat the one before,
      * and most of the others aim at the candidate, whose failure causes a further election.
      */
-    static Episode random(final Random random, final int memberCount, final List<Fault> faults) {
+    static Episode random(final Random random, final int memberCount, final List<Fault> faults, final int sessionsMax) {
         final boolean isHandover = random.nextBoolean();
         final List<Trap> traps = new ArrayList<>();
         if (!isHandover) {
@@ -47,7 +44,7 @@ record Episode(int sessionCount, boolean hasSnapshot, boolean isHandover, List<T
                     any(random, faults), durationMs, random.nextInt(3) == 0 ? 1 << random.nextInt(memberCount) : Trap.ALL_PEERS);
             traps.add(trap);
         }
-        final int sessionCount = random.nextInt(EPISODES_PER_CROWD) == 0 ? random.nextInt(SESSIONS_MAX) : 0;
+        final int sessionCount = random.nextInt(EPISODES_PER_CROWD) == 0 ? random.nextInt(sessionsMax + 1) : 0;
         return new Episode(sessionCount, random.nextInt(EPISODES_PER_SNAPSHOT) == 0, isHandover, traps);
     }
 

@@ -64,10 +64,10 @@ final class ProbedCluster implements AutoCloseable {
         return CompletableFuture.supplyAsync(() -> members.handOver(leaderId, successorId), Thread::startVirtualThread);
     }
 
-    /** Asks the leader for a snapshot, without waiting for it. */
+    /** Asks the leader for a snapshot without waiting for it. A fault may defeat the request. */
     void snapshot() {
         final Path dataDir = members.dataDir(leaderId());
-        Thread.startVirtualThread(() -> ClusterNode.snapshot(dataDir));
+        CompletableFuture.runAsync(() -> ClusterNode.snapshot(dataDir), Thread::startVirtualThread);
     }
 
     /** Leaves this many sessions behind, or as many as the cluster allows. Returns their number. */
@@ -145,6 +145,9 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     private boolean isTradingAfterFaults() {
+        if (ids().anyMatch(id -> board.state(id) == Step.KILLED)) {
+            return false;
+        }
         final long faultEndMs = board.faultEndMs();
         if (trader.hasTradedSince(faultEndMs)) {
             return true;
@@ -171,14 +174,12 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     private void restart(final int memberId, final int exitCode) {
-        if (exitCode == Saboteur.EXIT_KILLED) {
-            board.extendFaults(System.currentTimeMillis());
-        } else if (exitCode == MemberExit.STUCK.code()) {
+        if (exitCode == MemberExit.STUCK.code()) {
             ownRestartCount++;
-        } else {
+            board.state(memberId, Step.INIT);
+        } else if (exitCode != Saboteur.EXIT_KILLED) {
             throw new AssertionError("member " + memberId + " has ended with the exit code " + exitCode);
         }
-        board.state(memberId, Step.INIT);
         members.start(memberId);
     }
 

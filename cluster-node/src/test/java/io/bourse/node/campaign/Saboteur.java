@@ -49,6 +49,9 @@ public final class Saboteur {
 
     public static void onState(final Enum<?> newState) {
         final Step step = Step.valueOf(newState.name());
+        if (board.state(memberId) == Step.KILLED) {
+            board.extendFaults(System.currentTimeMillis());
+        }
         state = step != Step.CLOSED ? step : state == Step.LEADER_READY ? Step.LEADING : Step.FOLLOWING;
         board.state(memberId, state);
         say(state.name());
@@ -121,13 +124,18 @@ public final class Saboteur {
         final long endMs = System.currentTimeMillis() + trap.durationMs();
         final IntStream peers = IntStream.range(0, memberCount).filter(id -> (trap.peers() >> id & 1) != 0);
         switch (trap.fault()) {
-            case KILL -> Runtime.getRuntime().halt(EXIT_KILLED);
+            case KILL -> die();
             case DROP_OUT -> peers.forEach(id -> board.drop(memberId, id, endMs));
             case DROP_IN -> peers.forEach(id -> board.drop(id, memberId, endMs));
             case DELAY_OUT -> peers.forEach(id -> board.delay(memberId, id, endMs));
             case DELAY_IN -> peers.forEach(id -> board.delay(id, memberId, endMs));
             default -> pause(endMs);
         }
+    }
+
+    private static void die() {
+        board.state(memberId, Step.KILLED);
+        Runtime.getRuntime().halt(EXIT_KILLED);
     }
 
     private static void pause(final long endMs) {

@@ -2,6 +2,8 @@ package io.bourse.node.campaign;
 
 /** A moment in the life of a member at which a fault can strike. Most are the states of Aeron's election, with the same names. */
 enum Step {
+    /** The member was killed, and its new process has not begun an election yet. That fault lasts until then. */
+    KILLED,
     /** Any duty cycle of a leader outside of an election. */
     LEADING,
     /** Any duty cycle of a follower outside of an election. */
