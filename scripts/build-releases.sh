@@ -7,7 +7,7 @@ unset BOURSE_SKIP_BUILD
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/bourse/releases"
 mkdir -p target/releases "$cache"
 
-for release in 0.4.0=449f5015 0.8.0=ba5921f4 0.9.0=0c8e2484 0.10.0=d038e9a8 0.11.0=128a2eb8; do
+for release in 0.4.0=449f5015 0.8.0=ba5921f4 0.9.0=0c8e2484 0.10.0=d038e9a8 0.11.0=128a2eb8 0.12.0=7430c1c5; do
   version="${release%=*}"
   commit="${release#*=}"
   folder="$cache/$version-$commit"

@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class ReleasedFolderTest {
     @ParameterizedTest
-    @ValueSource(strings = {"0.9.0", "0.10.0", "0.11.0"})
+    @ValueSource(strings = {"0.9.0", "0.10.0", "0.11.0", "0.12.0"})
     void shouldKeepKeysSettingsAndRecords(final String release, @TempDir final Path path) throws IOException {
         final WalletFolder folder = unpack(release, path);
         assertEquals("abandon ".repeat(23) + "art", folder.words());

@@ -37,7 +37,7 @@ final class InstalledPackageSystemTest {
 
     @Test
     void shouldWriteTheSnapshotOfTheEarlierReleaseForItsMember() throws IOException {
-        assertSnapshotAfterInstalling(Release.V0_11_0.tree(), Optional.of(THIS_TREE));
+        assertSnapshotAfterInstalling(Release.previous().tree(), Optional.of(THIS_TREE));
     }
 
     @Test

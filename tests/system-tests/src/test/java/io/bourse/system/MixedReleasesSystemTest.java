@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The leader crashes at each stage of a rolling upgrade from 0.11.0, and hands over when that is complete. */
+/** The leader crashes at each stage of a rolling upgrade from the previous release, and hands over where it can. */
 @Timeout(600)
 @Tag("gate")
 @Order(ExchangeProcess.MANY_PROCESSES)
@@ -25,15 +25,17 @@ final class MixedReleasesSystemTest {
     void shouldElectALeaderThatTheMajorityCanFollow() {
         try (ExchangeProcess exchange = ExchangeProcess.cluster("mixed-releases")) {
             // A busy machine must cause no election of its own.
-            exchange.run(List.of("bash", Release.V0_11_0.tree().resolve("bourse").toString(), "cluster", "up", "--no-demo",
+            exchange.run(List.of("bash", Release.previous().tree().resolve("bourse").toString(), "cluster", "up", "--no-demo",
                 "--durability=process", "--leader-timeout=3000", "--data=" + exchange.data(),
                 "--http-port=" + exchange.httpPort(), "--cluster-port-base=" + exchange.clusterPortBase())).ok();
-            final int first = leader(exchange);
-            final int upgraded = (first + 1) % 3;
-            final int earlier = (first + 2) % 3;
+            final int earlier = leader(exchange);
+            final int upgraded = (earlier + 1) % 3;
+            final int first = (earlier + 2) % 3;
             cluster(exchange, "kill", upgraded).ok();
             startUpgraded(exchange, upgraded);
-            assertRefused("cannot hand over", cluster(exchange, "handover", "--to=" + upgraded));
+            assertRefused("newer release", cluster(exchange, "handover", "--to=" + upgraded));
+            cluster(exchange, "handover", "--to=" + first).ok();
+            assertEquals(first, leader(exchange), "the earlier release hands over beside an upgraded follower");
 
             cluster(exchange, "kill", first).ok();
             assertEquals(earlier, leader(exchange), "the member of the earlier release would stop under the upgraded one");

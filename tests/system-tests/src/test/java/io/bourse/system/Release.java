@@ -10,7 +10,8 @@ enum Release {
     V0_8_0("0.8.0", "ba5921f4"),
     V0_9_0("0.9.0", "0c8e2484"),
     V0_10_0("0.10.0", "d038e9a8"),
-    V0_11_0("0.11.0", "128a2eb8");
+    V0_11_0("0.11.0", "128a2eb8"),
+    V0_12_0("0.12.0", "7430c1c5");
 
     private final String version;
     private final String commit;

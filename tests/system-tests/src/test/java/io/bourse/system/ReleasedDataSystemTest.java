@@ -173,11 +173,19 @@ final class ReleasedDataSystemTest {
         assertOpensAndUpgradesWhileItRuns();
     }
 
+    /** The release has packed events, and its leader hands over when it is stopped. */
+    @Test
+    void shouldOpenRelease012AndUpgradeItWhileItRuns() throws IOException {
+        release = Release.V0_12_0;
+        assertOpensAndUpgradesWhileItRuns();
+    }
+
     private void assertOpensAndUpgradesWhileItRuns() throws IOException {
+        final String format = release.compareTo(Release.V0_12_0) >= 0 ? "packed" : "compact";
         try (ExchangeProcess running = exchange("running"); ExchangeProcess killed = exchange("killed");
             ExchangeProcess restored = exchange("restored")) {
             fill(running);
-            assertTrue(earlier(running, "cluster", "event-format").output().contains("compact"));
+            assertTrue(earlier(running, "cluster", "event-format").output().contains(format));
             stored.trade(running);
             final State atKill = stored.read(running);
             backUp(running);
@@ -208,7 +216,7 @@ final class ReleasedDataSystemTest {
             running.awaitReady();
             stored.assertWhole(running, atKill);
             assertServesReleasedGateway(running);
-            assertTrue(present(running, "cluster", "event-format").output().contains("compact"));
+            assertTrue(present(running, "cluster", "event-format").output().contains(format));
             present(running, "cluster", "event-format", "packed").ok();
             present(running, "snapshot").ok();
             stored.assertTradesOn(running);
