@@ -101,8 +101,10 @@
       -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.jvm.flags>
     <!-- Most tests end before the optimising compiler has paid off. Modules whose tests compute for long replace this. -->
     <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.short.flags>
-    <!-- The profile slow includes them. -->
-    <test.excluded.tags>slow,gate</test.excluded.tags>
+    <!-- The tags of the tests that run. Those without a tag are the quick tier; scripts/test.sh selects the others. -->
+    <groups>none()</groups>
+    <!-- With -Dtest, most modules have no test of that name. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- False in the modules that other programs depend on. -->
     <is.internal>true</is.internal>
   </properties>
@@ -333,7 +335,9 @@
               <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
             </properties>
             <trimStackTrace>false</trimStackTrace>
-            <excludedGroups>${test.excluded.tags}</excludedGroups>
+            <includes><include>**/*Test.java</include><include>**/*Benchmark.java</include></includes>
+            <!-- Classes that share an exchange meet the same state on every machine. -->
+            <runOrder>alphabetical</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
@@ -385,9 +389,10 @@
 
   <profiles>
     <profile>
-      <id>slow</id>
-      <!-- The tests with the tag alone measure gaps in the service, so .ci/release gives them the whole machine. -->
-      <properties><test.excluded.tags>alone</test.excluded.tags></properties>
+      <!-- A test that is named with -Dtest runs whatever its tag. -->
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><groups>none(),any()</groups></properties>
     </profile>
     <profile>
       <!-- Sources and Javadoc of the libraries, for ./bourse package. -->

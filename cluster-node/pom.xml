@@ -6,8 +6,6 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.13.0</version></parent>
   <artifactId>bourse-cluster-node</artifactId>
   <name>Bourse: replicated service on Aeron Cluster</name>
-  <!-- These tests mostly wait for elections and timeouts, so three JVMs share the classes. -->
-  <properties><forkCount>3</forkCount></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>

@@ -6,8 +6,6 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.13.0</version></parent>
   <artifactId>bourse-deploy</artifactId>
   <name>Bourse: command line and packaging</name>
-  <!-- These tests mostly wait for a server, so two JVMs share the classes. -->
-  <properties><forkCount>2</forkCount></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-cluster-node</artifactId></dependency>

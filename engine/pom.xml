@@ -10,7 +10,6 @@
     <is.internal>false</is.internal>
     <maven.compiler.release>21</maven.compiler.release>
     <test.short.flags>-XX:+UseSerialGC</test.short.flags>
-    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

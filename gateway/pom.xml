@@ -6,12 +6,6 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.13.0</version></parent>
   <artifactId>bourse-gateway</artifactId>
   <name>Bourse: gateway for REST, WebSocket, FIX and the binary protocol</name>
-  <!-- These tests mostly wait for elections and timeouts, so three JVMs share the classes. -->
-  <properties>
-    <forkCount>3</forkCount>
-    <!-- The long tests are in the top package. They come first, so that no fork ends long after the others. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
-  </properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>

@@ -6,8 +6,6 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.13.0</version></parent>
   <artifactId>bourse-market-data</artifactId>
   <name>Bourse: event stream to Redis</name>
-  <!-- These tests mostly wait for a server, so three JVMs share the classes. -->
-  <properties><forkCount>3</forkCount></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>

@@ -6,8 +6,6 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.13.0</version></parent>
   <artifactId>bourse-persistence</artifactId>
   <name>Bourse: event stream to PostgreSQL</name>
-  <!-- These tests mostly wait for a server, so two JVMs share the classes. -->
-  <properties><forkCount>2</forkCount></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>

@@ -8,7 +8,7 @@ for name in "$@"; do
   folder="target/npm/$name"
   mkdir -p "$folder"
   (
-    # ./bourse test --slow begins this early, and a test then waits for it.
+    # Two runs of the tests may need the same folder.
     flock 8
     cp -u "src/test/resources/$name"/* "$folder"
     cd "$folder"

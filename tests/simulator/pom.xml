@@ -8,8 +8,6 @@
   <name>Bourse: deterministic simulator</name>
 
   <properties>
-    <!-- A simulation uses one core, and the whole-system tests wait for this module. -->
-    <forkCount>2</forkCount>
     <!-- As ./bourse simulate runs. -->
     <test.jvm.flags>-Xmx2g "@${project.basedir}/jvm.options"</test.jvm.flags>
   </properties>

@@ -43,20 +43,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The exchanges under test run as separate processes; this timeout ends a run that hangs. -->
-          <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
-          <runOrder>alphabetical</runOrder>
-          <!-- Two classes at a time, one from each end of their order: a single one leaves a core idle while it waits. -->
-          <properties>
-            <configurationParameters>
-              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-              junit.jupiter.testmethod.order.default =
-              junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.mode.classes.default = concurrent
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
-            </configurationParameters>
-          </properties>
+          <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <bourse.root>${maven.multiModuleProjectDirectory}</bourse.root>
             <bourse.target>${project.build.directory}</bourse.target>

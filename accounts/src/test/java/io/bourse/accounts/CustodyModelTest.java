@@ -29,7 +29,7 @@ class CustodyModelTest {
         assertEquals(Optional.empty(), difference(new CustodyRun(), Seeds.seed(), 100));
     }
 
-    @Tag("slow")
+    @Tag("fuzzing")
     @ParameterizedTest
     @CsvSource(delimiter = '#', textBlock = """
         Withdrawals # other.status() != Target.State.REJECTED # true

@@ -1,6 +1,7 @@
 package io.bourse.client;
 
 import io.bourse.node.ClusterOfOne;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(120)
+@Tag("members")
 class EventStreamReaderTest {
     private static final long DIVERGED_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
     /** Longer than the five seconds after which an archive closes a session that reads no responses. */

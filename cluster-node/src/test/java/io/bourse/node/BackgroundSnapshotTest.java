@@ -7,6 +7,7 @@ import io.bourse.node.snapshot.SnapshotProgress;
 import io.bourse.node.snapshot.SnapshotWriter;
 import io.bourse.schema.Side;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Real members whose snapshots are written by real writer processes, which fail or are interrupted at each step. */
 @Timeout(300)
+@Tag("members")
 class BackgroundSnapshotTest {
     private static final String BACKGROUND = "--background-snapshots-from=0";
     private static final String[] PURGING = {
@@ -36,6 +38,7 @@ class BackgroundSnapshotTest {
     Path folder;
 
     @Test
+    @Tag("gate")
     void shouldWriteTheSameBytesAsAMemberThatPausesAndStartFromThem() {
         try (TestCluster cluster = new TestCluster(folder, 3, "power"); TestGateway gateway = cluster.gateway(1)) {
             cluster.start(0);

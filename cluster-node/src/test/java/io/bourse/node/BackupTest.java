@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that a backup can replace a member's data folder. */
 @Timeout(240)
-@Tag("gate")
+@Tag("members")
 class BackupTest {
     private static final String[] SMALL = {
         "--snapshot-log-length", "2", "--segment-length", "4", "--log-history", "0", "--housekeeping-interval", "1"};

@@ -13,6 +13,7 @@ import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Audits the files of three members. Intact files must pass, and every forgery must be detected. */
 @Timeout(120)
+@Tag("members")
 class ClusterAuditTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final int SNAPSHOT = ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;

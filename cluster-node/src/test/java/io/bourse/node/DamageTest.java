@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests how a member handles corrupt files. */
 @Timeout(180)
-@Tag("gate")
+@Tag("members")
 class DamageTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final int EVENTS_PER_DEPOSIT = 3;
@@ -35,6 +35,7 @@ class DamageTest {
     Path folder;
 
     @Test
+    @Tag("gate")
     void shouldRefuseAFlippedBitAndRepairATornTailAndComeBackEmpty() throws Exception {
         try (TestCluster cluster = new TestCluster(folder, 3); TestGateway gateway = cluster.gateway(1)) {
             cluster.start(0);

@@ -6,6 +6,7 @@ import io.bourse.schema.Side;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Fills the members' disks. New orders must be rejected before the disks are full, while cancels are still accepted. */
 @Timeout(180)
+@Tag("members")
 class DiskSpaceTest {
     private static final int DISKS = 3;
     private static final long DISK_LENGTH = 512L * 1024 * 1024;
@@ -49,6 +51,7 @@ class DiskSpaceTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldRefuseNewOrdersWhenNoMajorityHasRoom() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, DISKS)
             .with("--housekeeping-interval", "1", "--storage-warning", "50", "--storage-refusal", "30").startAll();

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** One of three members diverges from the others. Only that member must stop. */
 @Timeout(120)
-@Tag("gate")
+@Tag("members")
 class DivergenceTest {
     private static final String TRANSFERS = "io/bourse/engine/Transfers.java";
     private static final int EVENTS_PER_DEPOSIT = 3;
@@ -68,6 +68,7 @@ class DivergenceTest {
 
     /** A divergence that affects no event is detected at the next snapshot. */
     @Test
+    @Tag("gate")
     void shouldStopAMemberWhoseStateIsSilentlyNotThatOfTheMajority() throws Exception {
         final Path bent = PatchedClasses.compile(folder, TRANSFERS,
             "asset.depositsTotal += amount;", "asset.depositsTotal += amount + 1;");

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that a member's disk usage stays bounded and that no data is purged while it is needed. */
 @Timeout(180)
-@Tag("gate")
+@Tag("members")
 class HousekeepingTest {
     private static final long MEGABYTE = 1024 * 1024;
     /** Compact events fill a segment after far fewer commands than packed ones. */
@@ -44,6 +44,7 @@ class HousekeepingTest {
     Path folder;
 
     @Test
+    @Tag("gate")
     void shouldTakeSnapshotsAsTheLogGrowsAndKeepTwoAndTheLogBehindThem() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
             TestGateway gateway = cluster.gateway(1)) {

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * deposed leaders converge to the same state.
  */
 @Timeout(240)
-@Tag("gate")
+@Tag("members")
 class MajorityTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final long ACCOUNT = 1;
@@ -80,6 +80,7 @@ class MajorityTest {
 
     /** The uncommitted tail belongs to a term unknown to the other members, which are two terms ahead. */
     @Test
+    @Tag("gate")
     void shouldRollBackWhatADeposedLeaderAloneHadInItsLog() throws IOException {
         LossyLog.install(0);
         try (TestCluster cluster = new TestCluster(folder, 3).startAll(); TestGateway gateway = cluster.gateway(1)) {
@@ -116,6 +117,7 @@ class MajorityTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldHaveWhatItAcknowledgedWhenAllHaveDied() {
         try (TestCluster cluster = new TestCluster(folder, 3).startAll(); TestGateway gateway = cluster.gateway(1)) {
             setUp(gateway);

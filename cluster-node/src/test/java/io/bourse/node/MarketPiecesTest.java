@@ -11,6 +11,7 @@ import io.bourse.schema.MarketSnapshotBeginDecoder;
 import io.bourse.schema.Side;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A consumer gets the markets in pieces from real members. */
 @Timeout(120)
+@Tag("members")
 class MarketPiecesTest {
     private static final int LEVELS = 500;
 

@@ -13,6 +13,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.Side;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that a market snapshot equals the state built from all preceding events. */
 @Timeout(120)
+@Tag("members")
 class MarketSnapshotTest {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
 

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that members recover from a crash without data loss. */
 @Timeout(180)
-@Tag("gate")
+@Tag("members")
 class RecoveryTest {
     /** Events of one deposit: DepositApplied, BalanceChanged, CommandResult. */
     private static final int EVENTS_PER_DEPOSIT = 3;
@@ -109,6 +109,7 @@ class RecoveryTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldGoOnFromASnapshotWithTheSameStateAndEvents() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 1);
             TestGateway gateway = cluster.gateway(1);

@@ -22,6 +22,7 @@ import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -132,6 +133,7 @@ class SecurityTest {
     }
 
     @Test
+    @Tag("members")
     void shouldNotCountAReaderThatPausesInTheHandshake() {
         final long before = refusals(Refusal.ARCHIVE_SESSION);
         final CredentialsSupplier paused = answering("md-1", challenge -> {

@@ -25,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that timers fire without incoming messages, also after a restart or a leader change. */
 @Timeout(180)
+@Tag("members")
 class TimerTest {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -66,7 +67,6 @@ class TimerTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepStopsAndTimersThroughSnapshotAndRestart() {
         try (TestCluster cluster = new TestCluster(folder, 1).startAll();
             TestGateway gateway = cluster.gateway(1);
@@ -105,7 +105,6 @@ class TimerTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldDoWhatIsDueWhoeverLeadsAndRecordTheSameEverywhere() {
         try (TestCluster cluster = new TestCluster(folder, 3).startAll();
             TestGateway gateway = cluster.gateway(1);

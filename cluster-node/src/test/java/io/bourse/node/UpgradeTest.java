@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the rolling upgrade of docs/operate/upgrade.md under continuous order flow. The leader is upgraded last. */
 @Timeout(240)
-@Tag("gate")
+@Tag("elections")
 class UpgradeTest {
     private static final long ACCOUNT = 1;
     private static final int DEPOSITS = 20;

@@ -10,6 +10,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.testing.Seeds;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +20,7 @@ import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 @Timeout(60)
+@Tag("members")
 class EventPositionTest {
     private static final int TERM_LENGTH = 64 * 1024;
     private static final int FRAMES = 5_000;

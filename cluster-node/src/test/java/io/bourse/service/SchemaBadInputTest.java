@@ -197,7 +197,7 @@ class SchemaBadInputTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("fuzzing")
     void shouldRefuseEveryNumberAtItsExtremesAndChangeNothing() {
         begin();
         for (final String example : EXAMPLES) {

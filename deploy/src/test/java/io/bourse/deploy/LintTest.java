@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /** Runs scripts/lint.sh on source trees with planted defects. The trees have no .git. */
-@Tag("slow")
+@Tag("tools")
 class LintTest {
     private static final Path SCRIPT = Path.of("..", "scripts", "lint.sh").toAbsolutePath().normalize();
     private static final String PAGES = "gateway/src/main/resources/web/";

@@ -7,6 +7,7 @@ import io.bourse.engine.Order;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.RejectReason;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +50,7 @@ class OracleTest {
 
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    @Tag("fuzzing")
     void shouldFindAPlantedDefect(final Defect defect) {
         final AssertionError found = assertThrows(AssertionError.class, () -> LongStream.range(0, 300).forEach(seed ->
             run(seed, defect)));

@@ -3,6 +3,7 @@ package io.bourse.gateway;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Compares the latency of a healthy client with and without abuse. It needs an idle machine, and runs only when it is named. */
+@Tag("benchmarks")
 class AbuseBenchmark {
     private static final int WARM_UP_ROUNDS = 5;
     /** With fewer rounds, a handful of slow requests would decide the 99th percentile. */

@@ -38,7 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Hostile clients at a gateway with signed identity. The test acts as a trusted proxy, so clients can have any address. */
 @ExtendWith(LeakWatch.class)
-@Tag("gate")
+@Tag("protocols")
 class AbuseTest {
     private static final String ORDER = "{\"market\":\"AAA_QQQ\",\"side\":\"BUY\",\"price\":\"1\",\"quantity\":\"1\"}";
     private static final List<Route> ROUTES = Wiring.withoutBackends(null, null, null).routes();

@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests authorisation with two gateways of one exchange: one with signed identity and one in demo mode. */
-@Tag("gate")
+@Tag("protocols")
 class AccountsTest {
     private static final String MARKET = "ACC_QQQ";
     private static final String PASSWORD = "correct horse";

@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Captured requests and stolen credentials, at an exchange with several gateways. */
-@Tag("gate")
+@Tag("protocols")
 class AttackTest {
     private static final String PASSWORD = "correct horse";
     private static final String ORDER = "/api/v1/order";
@@ -153,7 +153,6 @@ class AttackTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldExecuteNothingAndClosePrivateStreamsAtAGatewayWithoutTheCluster() throws Exception {
         final RestClient key = person().key;
         try (WebSocketClient own = new WebSocketClient(exchange.port());

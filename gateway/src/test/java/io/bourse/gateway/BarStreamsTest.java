@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the bar and best price streams while components fail. */
 @ExtendWith(LeakWatch.class)
+@Tag("protocols")
 class BarStreamsTest {
     private static final String MARKET = "BAR_QQQ";
     private static TestExchange exchange;
@@ -50,7 +51,6 @@ class BarStreamsTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldCloseEachBarOnceWhateverFails() throws Exception {
         trade("10");
         try (WebSocketClient ours = new WebSocketClient(exchange.port());

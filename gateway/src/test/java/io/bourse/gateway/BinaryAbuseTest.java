@@ -59,7 +59,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 /** Tests the binary port's responses to protocol violations, with and without TLS. */
 @Timeout(120)
 @ExtendWith(LeakWatch.class)
-@Tag("slow")
+@Tag("protocols")
 class BinaryAbuseTest {
     private static final int RANDOM_CONNECTIONS = 60;
     private static final int RANDOM_MESSAGES = 30;

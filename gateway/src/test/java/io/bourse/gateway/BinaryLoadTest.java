@@ -38,6 +38,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * {@code -Dbinary.sessions=1000 -Dbinary.rounds=5 -Dbinary.orders=2000 -Dsbe.enable.precedence.checks=false}.
  */
 @Timeout(400)
+@Tag("protocols")
 class BinaryLoadTest {
     private static final int SESSIONS = Integer.getInteger("binary.sessions", 100);
     private static final int ROUNDS = Integer.getInteger("binary.rounds", 1);
@@ -111,7 +112,6 @@ class BinaryLoadTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldSendEveryUpdateToAHundredSubscribers() throws Exception {
         final Set<Thread> others = Thread.getAllStackTraces().keySet();
         final List<Subscriber> subscribers = new ArrayList<>();
@@ -152,7 +152,6 @@ class BinaryLoadTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldServeAllSessionsBesideANoisyNeighbour() throws Exception {
         final List<PolledClient> sessions = new ArrayList<>();
         try (Gateway gateway = exchange.gateway(

@@ -26,6 +26,7 @@ import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,6 +50,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Tests market data and report retransmission on an exchange that purges events as early as possible. */
 @Timeout(180)
 @ExtendWith(LeakWatch.class)
+@Tag("protocols")
 class BinaryMarketDataTest {
     private static final long AUCTION_PRICE = 1_005;
 

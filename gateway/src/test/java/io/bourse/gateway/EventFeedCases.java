@@ -6,6 +6,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ abstract class EventFeedCases {
     }
 
     @Test
+    @Tag("protocols")
     void shouldContinueAfterAnyEventAtAnyGateway() throws Exception {
         final String cursor = now();
         exchange.trade("FEA", "FEQ", "7");

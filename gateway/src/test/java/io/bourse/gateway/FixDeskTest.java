@@ -9,6 +9,7 @@ import io.bourse.trading.MassCancelEncoder;
 import io.bourse.trading.OpenOrdersRequestEncoder;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a desk needs of FIX beside orders. QuickFIX/J validates every message against the standard dictionary. */
 @Timeout(120)
+@Tag("protocols")
 class FixDeskTest {
     private static final long READING_PAUSE_MS = 500;
 

@@ -14,6 +14,7 @@ import io.bourse.gateway.transport.tcp.ListeningPort;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -512,6 +513,7 @@ class GatewayTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldRefuseCommandsButServePublicDataWithoutALeader() throws Exception {
         final String market = market();
         final RestClient user = anybody.newUser();
@@ -552,6 +554,7 @@ class GatewayTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldTakeSignedOrdersWhilePostgresIsSilent() throws Exception {
         final String market = market();
         final RestClient user = anybody.newUser();

@@ -6,6 +6,7 @@ import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An operator lists real assets and markets, mends mistakes, and changes limits. */
 @Timeout(120)
+@Tag("protocols")
 class ListingTest {
     private static final String ASSETS = "/api/v1/admin/assets";
     private static final String MARKETS = "/api/v1/admin/markets";

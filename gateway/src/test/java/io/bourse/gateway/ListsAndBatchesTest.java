@@ -40,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Order lists, batches and quotes in the binary protocol and in FIX, also across interruptions. Each test has its own market. */
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("protocols")
 class ListsAndBatchesTest {
     private static TestExchange exchange;
     private static Gateway gateway;
@@ -264,7 +265,6 @@ class ListsAndBatchesTest {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    @Tag("slow")
     void shouldSendClientsAwayWithoutTheClusterAndKeepTheirOrders() throws Exception {
         try (FixClient desk = fix(); PolledClient maker = new PolledClient(user, gateway.binaryPort())) {
             maker.awaitAnswers();

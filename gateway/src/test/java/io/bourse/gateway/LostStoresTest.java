@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The log is the only source of users and custody: PostgreSQL and Redis may stop, fall back in time, or be lost. */
 @Timeout(120)
-@Tag("gate")
+@Tag("protocols")
 class LostStoresTest {
     private static final String PASSWORD = "correct horse";
     private static final String BALANCES = "/api/v1/user/balances";
@@ -83,6 +83,7 @@ class LostStoresTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldSettleOnceAfterAFailoverToAStandbyThatLacksTheWithdrawal() throws Exception {
         final Customer paid = Customer.signUp("paid");
         final String rejected = ok(paid.withdraw("5")).text("withdrawal_id");

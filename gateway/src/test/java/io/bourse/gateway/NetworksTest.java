@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -17,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A custodian's own wallet on networks of one asset, one of them with a memo, as the user and its private stream see it. */
+@Tag("protocols")
 class NetworksTest {
     private static final String TAGGED = "/api/v1/admin/networks/TAGGED";
 

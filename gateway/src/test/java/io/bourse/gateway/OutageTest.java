@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What clients are told while the cluster or its consumers are down, and afterwards. */
 @Timeout(120)
-@Tag("gate")
+@Tag("protocols")
 class OutageTest {
     private static TestExchange exchange;
     private static Gateway gateway;
@@ -50,6 +50,7 @@ class OutageTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldNotServeStaleDataAsFresh() throws Exception {
         final List<String> paths = List.of("/api/v1/depth?symbol=OUT_QUO", "/api/v1/tickers", "/api/v1/trades?symbol=OUT_QUO",
             "/api/v1/klines?symbol=OUT_QUO&interval=1m", "/api/v3/depth?symbol=OUTQUO", "/api/v3/avgPrice?symbol=OUTQUO",

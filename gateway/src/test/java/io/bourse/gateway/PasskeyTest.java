@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Passkeys at the API: for log-in, as a second factor, and every misuse that the specification warns of. */
-@Tag("gate")
+@Tag("protocols")
 class PasskeyTest {
     private static final String PASSWORD = "correct horse";
     private static final String PASSKEYS = "/api/v1/user/passkeys";

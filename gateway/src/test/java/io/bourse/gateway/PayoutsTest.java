@@ -4,6 +4,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Money that leaves through a bank or out of an insurance fund, under strict controls. */
 @Timeout(120)
+@Tag("protocols")
 final class PayoutsTest {
     private static TestExchange exchange;
     private static RestClient first;

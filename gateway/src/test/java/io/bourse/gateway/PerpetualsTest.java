@@ -33,6 +33,7 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Perpetuals in every protocol. Each test has a market at 1,000, a user with 1,000 of margin, and an offer of 10. */
 @Timeout(120)
+@Tag("protocols")
 final class PerpetualsTest {
     private static final AtomicInteger MARKETS = new AtomicInteger();
 

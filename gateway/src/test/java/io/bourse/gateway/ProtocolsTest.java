@@ -5,10 +5,11 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /**
- * The scripted cases of all protocols that stop no role, on one exchange. Each class has its own users and markets, and closes
- * the gateways that it has started. The classes run one after another.
+ * The scripted cases of all protocols that stop no member or store, on one exchange. Each class has its own users and markets,
+ * and closes the gateways that it has started. The classes run one after another.
  */
 class ProtocolsTest {
     private static TestExchange exchange;
@@ -40,6 +41,7 @@ class ProtocolsTest {
     }
 
     @Nested
+    @Tag("protocols")
     final class Draining extends DrainCases {
     }
 
@@ -65,5 +67,29 @@ class ProtocolsTest {
 
     @Nested
     final class Bookings extends BookingsCases {
+    }
+
+    @Nested
+    final class BinaryProtocol extends BinaryProtocolCases {
+    }
+
+    @Nested
+    final class CompatibleApi extends CompatibleApiCases {
+    }
+
+    @Nested
+    final class Custody extends CustodyCases {
+    }
+
+    @Nested
+    final class Fix extends FixCases {
+    }
+
+    @Nested
+    final class FrontEnd extends FrontEndCases {
+    }
+
+    @Nested
+    final class FuturesApi extends FuturesApiCases {
     }
 }

@@ -13,6 +13,7 @@ import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.transport.request.Json;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -27,6 +28,7 @@ import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A new real exchange, which has strict controls. */
+@Tag("protocols")
 class RealExchangeTest {
     private static final String PASSWORD = "correct horse";
     private static final String ADMIN = "/api/v1/admin";

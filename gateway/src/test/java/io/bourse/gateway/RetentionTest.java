@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Market data and reports after the members have removed their first events. */
-@Tag("slow")
+@Tag("protocols")
 class RetentionTest {
     private static final List<String> PATHS = List.of("tickers", "trades?symbol=OLD_QUO", "trades?symbol=BIN_QUO",
         "depth?symbol=BIN_QUO");

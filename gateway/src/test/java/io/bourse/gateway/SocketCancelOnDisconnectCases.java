@@ -88,7 +88,7 @@ abstract class SocketCancelOnDisconnectCases {
 
     /** The grace period outlasts the gateway, so only the members can cancel the order. */
     @Test
-    @Tag("slow")
+    @Tag("protocols")
     void shouldCancelWhenTheGatewayIsGone() throws Exception {
         try (Gateway gateway = exchange.launchGateway(2)) {
             TestExchange.await(() -> TestExchange.client(gateway.port()).get("/api/v1/ready").isOk());

@@ -13,6 +13,7 @@ import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.SessionCode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A gateway that has just started never calls an existing market unknown. Redis has the first market, but not the second. */
 @Timeout(120)
+@Tag("protocols")
 class StartingGatewayTest {
     private static final int SECOND_MARKET = 2;
 

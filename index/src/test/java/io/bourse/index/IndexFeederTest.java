@@ -3,6 +3,7 @@ package io.bourse.index;
 import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ final class IndexFeederTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"403|0", "429|60", "418|99999999999", "503|Fri, 1 Jan 2100 00:00:00 GMT"})
+    @Tag("tools")
     void shouldLeaveAHostAloneForTheTimeThatItNames(final int status, final String retryAfter) throws Exception {
         awaitReports(110, INTERVAL, source(1, serve(requests, status, retryAfter, "{}"), null),
             source(2, serve(new Semaphore(0), 200, null, PRICE), null));

@@ -5,6 +5,7 @@ import io.bourse.persistence.query.History;
 import io.bourse.schema.Side;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A start with an empty Redis, on streams that cannot be read from the first event to the last. */
+@Tag("stores")
 class ColdStartTest {
     private static final long START_MS = 1_760_000_040_000L;
     private static final int HOURS = 365 * 24;

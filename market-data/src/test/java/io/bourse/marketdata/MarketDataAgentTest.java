@@ -407,7 +407,7 @@ class MarketDataAgentTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("stores")
     void shouldTakeOverByTimeWithoutAnyEvent() {
         awaitApplied();
         commands(100);

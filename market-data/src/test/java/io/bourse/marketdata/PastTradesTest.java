@@ -1,6 +1,7 @@
 package io.bourse.marketdata;
 
 import io.bourse.persistence.query.History;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+@Tag("stores")
 class PastTradesTest {
     private static final long BEGIN_MS = 1_735_689_600_000L;
     private static final int TRADE_COUNT = 13_000;

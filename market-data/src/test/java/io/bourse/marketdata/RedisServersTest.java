@@ -26,8 +26,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Market data on other versions and topologies of Redis. {@code .ci/run} installs the servers. */
-@Tag("slow")
+/** Market data on other versions and topologies of Redis. {@code .ci/release} installs the servers. */
+@Tag("stores")
 class RedisServersTest {
     private static final String SERVERS = System.getenv("BOURSE_TEST_REDIS");
     private static final String NEWEST = "redis-server-8.8";
@@ -42,7 +42,7 @@ class RedisServersTest {
 
     @BeforeEach
     void requireServers() {
-        assumeTrue(SERVERS != null, "SKIPPED other Redis servers: BOURSE_TEST_REDIS is not set, see .ci/run");
+        assumeTrue(SERVERS != null, "SKIPPED other Redis servers: BOURSE_TEST_REDIS is not set, see .ci/release");
     }
 
     @AfterEach

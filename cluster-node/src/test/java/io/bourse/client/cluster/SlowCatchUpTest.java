@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * missed an election needs many of them before it can copy the log.
  */
 @Timeout(240)
-@Tag("gate")
+@Tag("elections")
 final class SlowCatchUpTest {
     private static final int LEADER_TIMEOUT_MS = 1_000;
     private static final Duration TURN = Duration.ofMillis(100);

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-@Tag("gate")
+@Tag("tools")
 class AlertRulesTest {
     /** Runs promtool if it is installed (Debian, Ubuntu: apt-get install prometheus). */
     @Test

@@ -7,6 +7,7 @@ import io.bourse.deploy.process.RestartPause;
 import io.bourse.deploy.process.RoleExit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("tools")
 final class SupervisorTest {
     private static final long PATIENCE_MS = 30_000;
     /** Long enough for several polls of the supervisor. */

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-@Tag("slow")
+@Tag("tools")
 class EmbeddedServersTest {
     @TempDir
     private Path temporary;
@@ -139,7 +139,7 @@ class EmbeddedServersTest {
         assertEquals(binaries.redisServer(Map.of()), binaries.redisServer(Map.of("PATH", temporary.toString())));
 
         final String servers = System.getenv("BOURSE_TEST_REDIS");
-        assumeTrue(servers != null, "SKIPPED installed Redis servers: BOURSE_TEST_REDIS is not set, see .ci/run");
+        assumeTrue(servers != null, "SKIPPED installed Redis servers: BOURSE_TEST_REDIS is not set, see .ci/release");
         for (final String name : List.of("valkey-server-9.1/bin/valkey-server", "redis-server-8.8/bin/redis-server")) {
             final Path program = Path.of(servers, name);
             assertEquals(program, binaries.redisServer(Map.of("PATH", temporary + ":" + program.getParent())));
@@ -151,7 +151,7 @@ class EmbeddedServersTest {
     @ParameterizedTest
     @ValueSource(strings = {"micromamba", "apt-get"})
     void shouldRunADownloadedServer(final String tool) throws Exception {
-        assumeTrue(System.getenv("BOURSE_TEST_REDIS") != null, "SKIPPED downloads: BOURSE_TEST_REDIS is not set, see .ci/run");
+        assumeTrue(System.getenv("BOURSE_TEST_REDIS") != null, "SKIPPED downloads: BOURSE_TEST_REDIS is not set, see .ci/release");
         final Path downloaded = temporary.resolve("a download");
         final Process download = new ProcessBuilder("bash", "src/download-redis.sh", tool, downloaded.toString())
             .redirectErrorStream(true).start();

@@ -11,6 +11,7 @@ import io.micrometer.core.instrument.Metrics;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -37,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A warm-up affects the loggers and meters of the whole process. WarmUpSystemTest checks what it compiles. */
 @Isolated
+@Tag("tools")
 final class WarmUpTest {
     private static final String TEMPORARY = "java.io.tmpdir";
     private static final String MODE = "bourse.warm-up";

@@ -38,7 +38,7 @@ class BadInputTest {
 
     /** Some reasons are rare, so fixed seeds follow the random ones until all have occurred. */
     @Test
-    @Tag("gate")
+    @Tag("fuzzing")
     void shouldRefuseExtremesAndChangeNothing() {
         for (int run = 0; run < SEEDS_MIN || run < SEEDS_MAX && !isComplete(); run++) {
             final Swarm swarm = new Swarm(run < SEEDS_MIN ? Seeds.seed() + run : FIRST_FIXED_SEED + run - SEEDS_MIN);

@@ -28,7 +28,7 @@ class FuzzTest {
     }
 
     @Test
-    @Tag("gate")
+    @Tag("fuzzing")
     void shouldReachEveryCommandReasonAndEvent() {
         final Coverage coverage = compare(Seeds.seed() + SEEDS, COVERING_SEEDS);
         assertEquals(List.of(), coverage.missing(), "never occurred");

@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that the fuzzer finds every planted defect within seconds and reports none in the unmodified engine. */
-@Tag("gate")
+@Tag("fuzzing")
 class PlantedDefectsTest {
     private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LIMIT_MINUTES = 15;

@@ -5,6 +5,7 @@ import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.TestPostgres;
 import io.bourse.persistence.write.AgentSteps;
 import io.bourse.persistence.write.EventLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.bourse.persistence.database.TestPostgres.count;
@@ -12,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("stores")
 class DiskSpaceTest {
     @Test
     void shouldKeepTheIndexesOfALargeHistoryUntilTheyAreReplaced() throws Exception {

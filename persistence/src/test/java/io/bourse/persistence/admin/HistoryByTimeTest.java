@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A day must cost the same whether the history has three days or thirty. Pages are counted, and the times only noted. */
-@Tag("gate")
+@Tag("stores")
 class HistoryByTimeTest {
     private static final int ORDERS_PER_DAY = Integer.getInteger("orders", 4_000);
     private static final long BEGIN_NS = TimeUnit.SECONDS.toNanos(Instant.parse("2030-01-01T00:00:00Z").getEpochSecond());

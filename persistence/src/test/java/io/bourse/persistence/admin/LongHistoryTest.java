@@ -49,7 +49,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Four months of trading: partitions, archiving, exports, and what is rebuilt and restored from them. */
-@Tag("slow")
+@Tag("stores")
 class LongHistoryTest {
     private static final long MARCH_NS = ns("2030-03-01T00:00:00Z");
 

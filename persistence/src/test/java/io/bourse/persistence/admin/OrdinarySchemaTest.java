@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Does what docs/operate/postgresql.md allows, on the oldest and the newest supported server, also across an upgrade. */
-@Tag("gate")
+@Tag("stores")
 @Timeout(240)
 class OrdinarySchemaTest {
     private static final String REPORTS = """

@@ -11,6 +11,7 @@ import io.bourse.persistence.write.BatchSteps;
 import io.bourse.persistence.write.EventLog;
 import io.bourse.persistence.write.MakerFlow;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Stores the same random events as rows and as blocks. Whatever a user can read must be the same in both databases. */
+@Tag("stores")
 class PackedHistoryTest {
     private static final String OLD_UNFILLED = "executed_lots = 0 and status <> 'NEW' and updated_ns < " + ns("02-01T00:00:00");
     private static final String OLD_IDS = " in (select order_id from orders where " + OLD_UNFILLED + ")";

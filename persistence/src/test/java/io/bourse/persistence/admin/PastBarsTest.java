@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-@Tag("slow")
+@Tag("stores")
 class PastBarsTest {
     private static final long MINUTE_MS = 60_000;
     private static final long START_MS = 60 * MINUTE_MS;

@@ -48,7 +48,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that no API query scans a large table, by examining its plan on generated history. */
-@Tag("gate")
+@Tag("stores")
 class QueryPlansTest {
     private static final long TRADE_COUNT = Long.getLong("trades", 60_000);
     private static final int ROWS_LARGE = 5_000;

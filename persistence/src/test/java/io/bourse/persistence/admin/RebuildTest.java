@@ -10,6 +10,7 @@ import io.bourse.persistence.write.EventLog;
 import io.bourse.persistence.write.SimulatedMarket;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.sql.SQLException;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+@Tag("stores")
 class RebuildTest {
     /** Tables that are not derived from events. */
     private static final List<String> NOT_OF_EVENTS =

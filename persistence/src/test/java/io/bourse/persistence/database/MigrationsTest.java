@@ -31,7 +31,7 @@ class MigrationsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("stores")
     void shouldRepeatEveryMigrationWhoseRecordWasNotCommitted() throws Exception {
         final Postgres database = TestPostgres.shared().newEmptyDatabase();
         final String recorded = "select count(*) from flyway_schema_history";

@@ -95,7 +95,7 @@ class PersistenceAgentTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("stores")
     void shouldGoOnWhenPostgresRestarts(@TempDir final Path folder) throws Exception {
         final SimulatedMarket market = new SimulatedMarket(log, SEED, ACCOUNTS).run(3_000);
         final EmbeddedPostgres first = TestPostgres.start(folder, FreePorts.tcp());

@@ -1,11 +1,13 @@
 package io.bourse.persistence.write;
 
 import io.bourse.Figures;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Compares the write rate with that of COPY. It needs an idle machine, and runs only when it is named. */
+@Tag("benchmarks")
 class WriteRateBenchmark {
     private static final int EVENTS = 250_000;
     /** The first one warms the JVM up. */

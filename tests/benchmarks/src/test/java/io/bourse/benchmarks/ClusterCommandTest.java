@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A smoke test of {@code ./bourse bench cluster}. The build prints the figures but sets no thresholds. */
 @Timeout(300)
-@Tag("slow")
+@Tag("benchmarks")
 final class ClusterCommandTest {
     @Test
     void shouldMeasureABareClusterAndTheMembersOfTheExchange() throws IOException {

@@ -30,8 +30,7 @@ final class FailoverCommandTest {
      */
     @Test
     @Timeout(1200)
-    @Tag("slow")
-    @Tag("alone")
+    @Tag("benchmarks")
     void shouldSeeTheTimeoutOfACrashAndNoLossInPlannedEvents(@TempDir final Path folder) throws IOException {
         final Path plot = folder.resolve("failover.svg");
         assertEquals(0, run("failover", "--runs=1", "--json", "--script=../../bourse", "--plot=" + plot), out::toString);

@@ -22,8 +22,7 @@ final class MakersCommandTest {
     private final StringWriter out = new StringWriter();
 
     @Test
-    @Tag("slow")
-    @Tag("gate")
+    @Tag("benchmarks")
     void shouldTimeEveryStepOfBothAccounts() throws IOException {
         assertEquals(0, run("makers", "--runs=1", "--reports=50000", "--orders=2000", "--json", "--script=../../bourse"),
             out::toString);

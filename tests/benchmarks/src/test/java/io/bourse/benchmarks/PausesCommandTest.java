@@ -27,7 +27,7 @@ final class PausesCommandTest {
     private final StringWriter out = new StringWriter();
 
     @Test
-    @Tag("slow")
+    @Tag("benchmarks")
     void shouldMeasureBothSizes(@TempDir final Path folder) throws IOException {
         final Path plot = folder.resolve("pauses.svg");
         final Path prepared = folder.resolve("prepared");

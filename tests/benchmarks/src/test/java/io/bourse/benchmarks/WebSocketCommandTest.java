@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A short run of {@code ./bourse bench websocket}. It fails if a reader receives other bytes than were published. */
 @Timeout(120)
-@Tag("slow")
+@Tag("benchmarks")
 final class WebSocketCommandTest {
     @Test
     void shouldDeliverTheSameBytesFromBothServers() {

@@ -3,6 +3,7 @@ package io.bourse.contract;
 import io.bourse.simulator.loader.RedirectingLoader;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 /** Runs the same {@link Contracts} against the real parts and against the simulator's stand-ins. */
+@Tag("simulation")
 final class StandInsTest {
     private static Map<String, List<String>> real;
     private static Map<?, ?> simulated;

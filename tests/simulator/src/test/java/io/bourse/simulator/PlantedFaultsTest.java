@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
  * Puts faults into the code, most of which a release had, and lets random seeds find one at a time. With
  * {@code -Dsearches=N} each is searched for N times, and the figure is the median.
  */
-@Tag("gate")
+@Tag("simulation")
 final class PlantedFaultsTest {
     private static final int FAULTS = 100;
     private static final int SEEDS_MAX = 100;

@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two starts of {@code ./bourse simulate} with the same seed give the same run, also on different machines. */
-@Tag("gate")
+@Tag("simulation")
 final class RepeatabilityTest {
     /** A run needs about a minute of one core, and gets a small share of it while the benchmarks are tested beside it. */
     private static final long RUN_MINUTES_MAX = 20;

@@ -52,19 +52,20 @@ final class SimulationTest {
 
     /** In this run, commands of a gateway's earlier session are executed between its logon and the reply. */
     @Test
-    @Tag("slow")
+    @Tag("simulation")
     void shouldKeepTheSequenceWhenResultsOvertakeALogonReply() {
         assertEquals(List.of(), SIMULATOR.run(OVERTAKEN_LOGON_SEED, 2 * FAULTS, null).violations());
     }
 
     /** In this run, a FIX client trades while the response to its RequestForPositions is on its way. */
     @Test
-    @Tag("slow")
+    @Tag("simulation")
     void shouldLeaveAClientWithItsNewestPosition() {
         assertEquals(List.of(), SIMULATOR.run(LATE_POSITIONS_SEED, FAULTS, null).violations());
     }
 
     @Test
+    @Tag("gate")
     void shouldFindNoViolationOfCustody() {
         final Campaign campaign = runWallet(Simulator.load(Subject.WALLET, Map.of()), WALLET_FAULTS / 2, Seeds.seed(), EVM_SEED);
         // The faults of an arbitrary seed may prevent every payment.
@@ -73,7 +74,7 @@ final class SimulationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("simulation")
     void shouldSimulateBothKindsOfChainRepeatably() {
         final Simulator simulator = Simulator.load(Subject.WALLET, Map.of());
         assertTrue(((Map<?, ?>) runWallet(simulator, WALLET_FAULTS, EVM_SEED, BITCOIN_SEED).json().get("counts")).keySet()
@@ -83,7 +84,7 @@ final class SimulationTest {
 
     /** This run chooses a reorganisation that is deeper than the new chain is long. */
     @Test
-    @Tag("slow")
+    @Tag("simulation")
     void shouldKeepTheGenesisBlock() {
         assertEquals(List.of(), Simulator.load(Subject.WALLET, Map.of()).run(EARLY_REORGANISATION_SEED, 2, null).violations());
     }
@@ -101,7 +102,7 @@ final class SimulationTest {
 
     /** The other process has other identity hashes and another order of immutable maps, and has run no other seed. */
     @Test
-    @Tag("slow")
+    @Tag("simulation")
     void shouldRepeatARunInAnotherProcess() throws Exception {
         final Process other = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "@../../jvm.options",
             "@jvm.options", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Duser.timezone=Asia/Tokyo", "-Duser.language=de",

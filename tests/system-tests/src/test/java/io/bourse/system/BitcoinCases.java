@@ -8,7 +8,6 @@ import io.bourse.wallet.chain.JsonRpc;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -83,7 +82,6 @@ abstract class BitcoinCases {
     }
 
     @Test
-    @Tag("gate")
     void shouldPayOnceThroughReplacementsCancellationsAndLostRecords() throws IOException {
         for (int i = 0; i < 2; i++) {
             outside.call("sendtoaddress", alice.depositAddress(coin), "1");

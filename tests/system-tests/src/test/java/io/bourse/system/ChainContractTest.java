@@ -37,7 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The wallet's own reader and signer observe the same on the simulator's chains as on anvil and litecoind. */
-@Tag("gate")
+@Tag("wallet")
 final class ChainContractTest {
     private static final String PASSPHRASE = "the passphrase of a test";
     private static final String BLOCKED = "0x000000000000000000000000000000000000b10c";

@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,8 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * for it.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("planted-chaos")
 final class ChaosDefectsTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "../..")).toAbsolutePath().normalize();
     private static final List<String> MEMBERS = List.of("m0", "m1", "m2");

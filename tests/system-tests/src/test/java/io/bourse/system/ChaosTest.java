@@ -1,11 +1,9 @@
 package io.bourse.system;
 
 import io.bourse.testing.Seeds;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,8 +14,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Short campaigns on real processes. They need root, iproute2 and nftables. {@code ./bourse chaos} runs longer ones. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
 final class ChaosTest {
     private static final int FAULTS = 9;
     private static final int POWER_LOSSES = 2;
@@ -28,6 +24,7 @@ final class ChaosTest {
             "postgres-restore,postgres-drop";
 
     @Test
+    @Tag("chaos")
     void shouldKeepEveryPromiseUnderAFewFaults() throws IOException, InterruptedException {
         if (WalletSystemTest.isOnPath("npm")) {
             check("short", Seeds.seed(), FAULTS + 1, "--kinds", SHORT_KINDS + ",kill-wallet", "--anvil", Anvil.program());
@@ -38,7 +35,7 @@ final class ChaosTest {
 
     /** Cuts the power of all members, once alone and once together with all other hosts. Unsynced data is lost. */
     @Test
-    @Tag("gate")
+    @Tag("chaos")
     void shouldLoseNothingWithAllPower() throws IOException, InterruptedException {
         check("power-loss", POWER_SEED, POWER_LOSSES, "--durability", "power", "--kinds", "power-loss");
     }
@@ -46,24 +43,27 @@ final class ChaosTest {
     /** A campaign draws every one of its kinds before it repeats one. */
     @Test
     @Tag("gate")
-    void shouldKeepEveryPromiseUnderKillsAPartitionAndAPause() throws IOException, InterruptedException {
-        final List<String> kinds = List.of("kill-leader", "kill-gateway", "kill-persistence", "isolate-leader", "pause-gateway");
-        check("gate", Seeds.seed(), kinds.size(), "--kinds", String.join(",", kinds));
+    void shouldKeepEveryPromiseUnderKillsAPartitionAPauseAHandoverAndAPowerLoss() throws IOException, InterruptedException {
+        final List<String> kinds = List.of("kill-leader", "kill-gateway", "kill-persistence", "isolate-leader", "pause-gateway",
+            "stop-leader", "power-loss");
+        check("gate", Seeds.seed(), kinds.size(), "--durability", "power", "--kinds", String.join(",", kinds));
     }
 
     @Test
-    @Tag("gate")
+    @Tag("elections")
     void shouldKeepEveryPromiseWhenHandoversAreDisturbed() throws IOException, InterruptedException {
         final List<String> kinds = List.of("stop-leader", "kill-in-handover", "isolate-in-handover", "delayed-handover");
         check("handovers", Seeds.seed(), kinds.size(), "--kinds", String.join(",", kinds));
     }
 
     @Test
+    @Tag("chaos")
     void shouldKeepEveryPromiseUnderFaultsOfAllKinds() throws IOException, InterruptedException {
         check("all-kinds", Seeds.seed(), 12);
     }
 
     @Test
+    @Tag("chaos")
     void shouldKeepTheMoneyOfAPerpetual() throws IOException, InterruptedException {
         check("perpetual", Seeds.seed(), 2, "--perpetual", "--kinds", "kill-leader,kill-in-snapshot");
     }
@@ -71,8 +71,7 @@ final class ChaosTest {
     /** The other procedures take longer, and {@link ThreeHostsSystemTest} follows their runbooks. */
     @Test
     @Timeout(value = Hosts.MINUTES_MAX + 3, unit = TimeUnit.MINUTES)
-    @ResourceLock(Hosts.MACHINE)
-    @Tag("alone")
+    @Tag("recovery")
     void shouldRecoverAnAgedExchangeSeveralTimes() throws IOException, InterruptedException {
         final ChaosRun run = ChaosRun.of("recovery", Hosts.MINUTES_MAX, "--seed", Long.toString(Seeds.seed()),
             "--procedures", "8", "--kinds", "backup,repair-store,restore-to-time,rotate-key,standby-away,promote");

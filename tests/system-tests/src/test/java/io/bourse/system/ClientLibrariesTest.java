@@ -14,7 +14,6 @@ import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,8 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * market data, or states why it does not.
  */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
-@Tag("gate")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("clients")
 final class ClientLibrariesTest {
     private static final Path RESOURCES = Path.of("src/test/resources/clients").toAbsolutePath();
     private static final Build NODE_PACKAGES = Build.npm("clients");

@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Mail, verification levels and the proof of liabilities, on a real exchange with a mail server on loopback. */
-@Tag("slow")
+@Tag("clients")
 final class CustomerSystemTest {
     /** That of every {@link Customer}. */
     private static final String PASSWORD = "only for this run";

@@ -2,7 +2,6 @@ package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.deploy.demo.scenes.Customer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -91,7 +90,6 @@ abstract class EvmDepositCases extends EvmCases {
     }
 
     @Test
-    @Tag("gate")
     void shouldCreditOnceWhatReturnsInAnotherBlockAtAnotherPosition() throws IOException {
         open(anvil.token);
         anvil.chain.send(anvil.owner, anvil.token, anvil.chain.account(1), "10");

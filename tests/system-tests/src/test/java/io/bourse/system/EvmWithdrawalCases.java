@@ -2,7 +2,6 @@ package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -68,7 +67,6 @@ abstract class EvmWithdrawalCases extends EvmCases {
     }
 
     @Test
-    @Tag("gate")
     void shouldStoreOnePaymentForAWithdrawalThatArrivesTwice() throws IOException {
         openWithCoins(anvil.token);
         final String id = withdraw(alice, gold, outside, "10");

@@ -7,7 +7,6 @@ import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,8 +32,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Runs the programs of the folder examples as its README says, against a cluster. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
-@Tag("gate")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("clients")
 final class ExamplesSystemTest {
     private static final Path EXAMPLES = Hosts.ROOT.resolve("examples");
     private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();

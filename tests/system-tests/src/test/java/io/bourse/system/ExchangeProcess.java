@@ -42,9 +42,6 @@ final class ExchangeProcess implements AutoCloseable {
         }
     }
 
-    /** The {@code @Order} of test classes that fill both cores. They run one after the other, beside the other classes. */
-    static final int MANY_PROCESSES = 1;
-
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "../..")).toAbsolutePath().normalize();
     private static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(300);

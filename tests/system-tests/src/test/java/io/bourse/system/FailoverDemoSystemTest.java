@@ -1,7 +1,6 @@
 package io.bourse.system;
 
 import io.bourse.Figures;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,8 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs {@code ./bourse demo failover} with the shortest duration. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("elections")
 final class FailoverDemoSystemTest {
     private static final Pattern FOLDER = Pattern.compile("exchange in (/\\S+)");
 

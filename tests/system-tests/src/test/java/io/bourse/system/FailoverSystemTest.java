@@ -8,15 +8,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Clients trade on when they, or processes of the exchange, are killed. The cases share a cluster with two gateways, so their
  * order matters: the FIX engines need an empty book, the makers all open orders to themselves, and the page leaves a member down.
  */
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("clients")
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 final class FailoverSystemTest {
     private static ExchangeProcess exchange;
@@ -39,28 +36,24 @@ final class FailoverSystemTest {
     @Nested
     @Order(0)
     @Timeout(300)
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Deadlines extends DeadlineCases {
     }
 
     @Nested
     @Order(1)
     @Timeout(300)
-    @Execution(ExecutionMode.SAME_THREAD)
     final class FixEngines extends FixEngineCases {
     }
 
     @Nested
     @Order(2)
     @Timeout(900)
-    @Execution(ExecutionMode.SAME_THREAD)
     final class MarketMakers extends MarketMakerCases {
     }
 
     @Nested
     @Order(3)
     @Timeout(300)
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Page extends PageFailoverCases {
     }
 }

@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,8 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Executes the shell examples of the pages that need only one machine, with other ports and another data folder. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("operations")
 final class GuidesSystemTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)\n```sh\n(.*?\n)```");
 

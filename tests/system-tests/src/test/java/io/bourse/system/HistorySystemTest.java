@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Backup, restore, exports and change data of an exchange whose demo trades all the time. */
-@Tag("slow")
+@Tag("restores")
 class HistorySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String PAUSE = "/api/v1/admin/withdrawal-pause";

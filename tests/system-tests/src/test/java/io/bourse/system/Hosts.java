@@ -17,8 +17,6 @@ final class Hosts {
     static final Path ROOT = Path.of(System.getProperty("bourse.root", "../..")).toAbsolutePath().normalize();
     static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
     static final int MINUTES_MAX = 30;
-    /** The tests of {@code .ci/release} hold this lock, so that each has the machine to itself while it measures gaps. */
-    static final String MACHINE = "machine";
 
     private Hosts() {
     }

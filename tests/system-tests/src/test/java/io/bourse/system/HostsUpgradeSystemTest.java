@@ -3,7 +3,6 @@ package io.bourse.system;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,11 +13,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Installs the previous release on three hosts by its own guide, and upgrades it under load by the present runbook. */
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("upgrade")
 final class HostsUpgradeSystemTest {
     @Test
-    @ResourceLock(Hosts.MACHINE)
-    @Tag("alone")
     void shouldUpgradeAnInstallationOfTheLastReleaseAndLoseNothing() throws IOException, InterruptedException {
         Hosts.requireHosts("curl", "jq", "nft", "haproxy", "wg-quick", "wireguard-go", "tcpdump");
         final Path tree = Release.previous().tree();

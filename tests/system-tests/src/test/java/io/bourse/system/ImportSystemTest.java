@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An exchange moves here with its users, balances and bars, and its books add up afterwards. */
-@Tag("slow")
+@Tag("restores")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ImportSystemTest {
     /** A test vector of bcrypt. */

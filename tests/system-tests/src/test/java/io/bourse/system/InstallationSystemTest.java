@@ -5,11 +5,9 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,8 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the packages that {@code ./bourse package} builds under the conditions of other machines. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("packages")
 final class InstallationSystemTest {
     /** A user without an entry in /etc/passwd. */
     private static final String NOBODY = "54321";
@@ -90,8 +87,6 @@ final class InstallationSystemTest {
 
     @Test
     @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
-    @ResourceLock(Hosts.MACHINE)
-    @Tag("alone")
     void shouldRunInContainers() throws IOException, InterruptedException {
         final String debian = System.getenv("BOURSE_TEST_DEBIAN");
         Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/release runs them");

@@ -1,7 +1,6 @@
 package io.bourse.system;
 
 import io.bourse.deploy.config.DataFolder;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,8 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A package is installed over the one that a member runs, and the member then takes a snapshot. */
 @Timeout(240)
-@Tag("gate")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("upgrade")
 final class InstalledPackageSystemTest {
     private static final Path THIS_TREE = Path.of(System.getProperty("bourse.root", "../..")).toAbsolutePath();
     private static final Pattern JAR = Pattern.compile(".*/(lib/.*|bourse-deploy-[\\d.]*)\\.jar");

@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** From an empty real exchange to its first revenue, through the pages alone and with a real chain. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("clients")
 final class JourneySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String BRAND = "Ünion <i>& \"Co\"";

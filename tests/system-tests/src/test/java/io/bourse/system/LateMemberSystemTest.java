@@ -2,7 +2,6 @@ package io.bourse.system;
 
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.system.ExchangeProcess.CommandResult;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,8 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Maintenance goes on while one member cannot write its snapshot, and changes nothing if too many cannot. */
 @Timeout(400)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("operations")
 final class LateMemberSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

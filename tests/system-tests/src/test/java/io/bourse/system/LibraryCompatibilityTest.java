@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -40,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Programs that were compiled or written against the libraries of a release work with those of this build. */
-@Tag("gate")
+@Tag("releases")
 final class LibraryCompatibilityTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "../.."));
     /** The libraries, and the types and codecs in their signatures. In release 0.4.0 the engine was a part of the node. */
@@ -48,9 +48,23 @@ final class LibraryCompatibilityTest {
     private static final String CLASSES = "io\\.bourse\\.(engine|client|config|trading)\\..*";
     private static final Set<AccessModifier> HIDDEN = Set.of(AccessModifier.PRIVATE, AccessModifier.PACKAGE_PROTECTED);
 
+    @Test
+    @Tag("gate")
+    void shouldKeepThePublicClassesOfThePreviousRelease() throws IOException {
+        assertKeepsPublicClasses(Release.previous());
+    }
+
     @ParameterizedTest
-    @EnumSource(Release.class)
-    void shouldKeepThePublicClassesOfEngineAndClient(final Release release) throws IOException {
+    @MethodSource("olderReleases")
+    void shouldKeepThePublicClassesOfOlderReleases(final Release release) throws IOException {
+        assertKeepsPublicClasses(release);
+    }
+
+    static Stream<Release> olderReleases() {
+        return Stream.of(Release.values()).filter(release -> release != Release.previous());
+    }
+
+    private static void assertKeepsPublicClasses(final Release release) throws IOException {
         final Path known = ROOT.resolve("tests/system-tests/src/test/resources/releases/" + release + "-library-breaks.txt");
         final List<String> expected = !Files.exists(known) ? List.of() :
             Files.readAllLines(known).stream().filter(line -> !line.isBlank() && !line.startsWith("#")).sorted().toList();

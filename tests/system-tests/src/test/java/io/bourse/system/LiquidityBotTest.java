@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The book that the first visitor of a demo sees. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("operations")
 final class LiquidityBotTest {
     private static final double LARGEST_TRADE_OF_BOT = 0.25;
 

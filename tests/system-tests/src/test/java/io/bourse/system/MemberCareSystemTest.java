@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,8 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The disks of members stay bounded. After a purge, members are restarted, replaced, repaired, killed and restored. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("operations")
 final class MemberCareSystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final Duration PATIENCE = Duration.ofSeconds(90);

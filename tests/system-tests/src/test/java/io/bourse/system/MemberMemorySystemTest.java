@@ -2,7 +2,6 @@ package io.bourse.system;
 
 import io.bourse.node.ClusterNode;
 import io.bourse.system.ExchangeProcess.CommandResult;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,7 +23,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Members on a host whose memory is too small. */
 @Timeout(300)
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("operations")
 final class MemberMemorySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String BACKGROUND = "--background-snapshots-from=0";
@@ -32,7 +31,6 @@ final class MemberMemorySystemTest {
 
     /** A container that runs out of memory loses all its processes. */
     @Test
-    @Tag("gate")
     void shouldStopRiskingAWriterThatKillsItsMember() {
         try (ExchangeProcess exchange = ExchangeProcess.patientCluster("writer-deaths", "--no-demo", "--members=1", BACKGROUND)) {
             exchange.up();
@@ -53,7 +51,6 @@ final class MemberMemorySystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldStartNoWriterThatItsControlGroupCannotHold() throws IOException {
         final Optional<Path> parent = Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
             .filter(line -> line.contains(":memory:")).map(line -> Path.of("/sys/fs/cgroup/memory" + line.split(":", 3)[2]))
@@ -81,7 +78,6 @@ final class MemberMemorySystemTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldWarnAndThenExitWhenItsHeapIsExhausted() {
         try (ExchangeProcess exchange = ExchangeProcess.patientCluster(
             "small-heap", "--members=1", "--heap=96m", "--no-restart", "--housekeeping-interval=1")) {

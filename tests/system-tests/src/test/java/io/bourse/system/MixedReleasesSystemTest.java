@@ -2,7 +2,6 @@ package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,7 +16,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The leader crashes at each stage of a rolling upgrade from the previous release, and hands over where it can. */
 @Timeout(600)
 @Tag("gate")
-@Order(ExchangeProcess.MANY_PROCESSES)
 final class MixedReleasesSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A small exchange moves in from foreign files. Its customers then pay in through a bank, trade, and are paid out. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("restores")
 final class MoveSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String PASSWORD = "Grüße-aus-Köln1";

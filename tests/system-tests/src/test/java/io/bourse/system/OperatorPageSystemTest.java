@@ -49,7 +49,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the operator's page in a real browser, with an exchange that has no play money. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("pages")
 final class OperatorPageSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String PASSWORD = "a long password";
@@ -168,7 +168,6 @@ final class OperatorPageSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldPayALargeWithdrawalAfterTwoOperatorsHaveApprovedIt() throws IOException {
         final RestClient trader = exchange.client(signUp("walter"));
         final Page first = OperatorPage.asAdmin(chromium, exchange);
@@ -207,7 +206,6 @@ final class OperatorPageSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldOfferNoPaymentToABlockedCustomer() throws IOException {
         final RestClient trader = exchange.client(signUp("blake"));
         final Page page = OperatorPage.asAdmin(chromium, exchange);

@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /** Starts the roles of a host with every number of their options at its lowest value, and then at its highest. */
 @Timeout(300)
-@Tag("slow")
+@Tag("operations")
 final class OptionRangesSystemTest {
     private static final List<HostRole> ROLES =
         List.of(HostRole.MEMBER, HostRole.GATEWAY, HostRole.PERSISTENCE, HostRole.MARKET_DATA);

@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The two ways to get a release: a clone from a git URL, and the published files, installed outside the source tree. */
-@Tag("slow")
+@Tag("packages")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class PackageSystemTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "../..")).toAbsolutePath().normalize();
@@ -47,7 +47,6 @@ final class PackageSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldPublishEverythingAndTradeFromThePackage() throws IOException {
         final Path made = Packages.BUILD.folder();
         final String checked = Shell.run("env", "-C", made.toString(), "sha256sum", "-c", "SHA256SUMS");

@@ -38,7 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Tests the account on the web page of a gateway that accepts only authenticated users. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("pages")
 final class PageAccountSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /** The browser logs each answer that asks for a second factor. */
@@ -86,7 +86,6 @@ final class PageAccountSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldRegisterTradeWithdrawAndLogInWithACode() {
         final Page page = register("page-test");
         open(page, "Deposit");

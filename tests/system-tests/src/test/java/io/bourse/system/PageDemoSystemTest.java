@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the appearance, load time and memory use of the web page in the live demo market. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("pages")
 final class PageDemoSystemTest {
     private static final String CHANGING = "#candles, .asks, .bids, .middle, .tape, #last, .figures, .market, "
         + "#account, .sums dd, .wallet td, [name=price], [data-title=Price], [data-title=Time]";

@@ -43,7 +43,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the web page in a real browser with a real exchange, including misuse. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("pages")
 final class PageSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String MARKET = "SOL_USDC";
@@ -81,7 +81,6 @@ final class PageSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldLeadFromTheFirstVisitToAFill() {
         final Page buyer = newTrader(desktop());
         enter(buyer, "Buy", "150.5", "2");
@@ -114,7 +113,6 @@ final class PageSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldListTheRoutesInTheApiReference() {
         final Page page = chromium.newPage(desktop());
         page.navigate(exchange.url() + "/docs");

@@ -46,7 +46,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Perpetuals on the demo of {@code ./bourse up}, as traders, their programs and operators meet them. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("pages")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PerpetualsSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -73,7 +73,6 @@ final class PerpetualsSystemTest {
 
     @ParameterizedTest
     @CsvSource({"ccxt-futures, alice", "usds-futures, bob"})
-    @Tag("gate")
     void shouldServeAnUnmodifiedClientOfBinance(final String program, final String name) {
         Shell.run("cp", "-r", "src/test/resources/clients/.", folder.toString());
         Shell.run("ln", "-s", Build.npm("clients").folder().resolve("node_modules").toString(), folder.toString());
@@ -84,7 +83,6 @@ final class PerpetualsSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldOpenProtectAndCloseAPositionOnThePage() throws IOException {
         final Page page = TraderPage.open(chromium, exchange.url(), TraderPage.desktop());
         page.locator(".markets").getByText("PERP").first().click();
@@ -122,7 +120,6 @@ final class PerpetualsSystemTest {
 
     /** A browser changes its address at once but announces that later, and a new price may draw the page in between. */
     @Test
-    @Tag("gate")
     void shouldLoadAPageOfTheAccountOncePerVisit() {
         final Page page = TraderPage.open(chromium, exchange.url(), TraderPage.desktop());
         final AtomicInteger loads = new AtomicInteger();
@@ -143,7 +140,6 @@ final class PerpetualsSystemTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CROSS", "ISOLATED"})
-    @Tag("gate")
     void shouldShowTheRiskBeforeAnOrderAndEndItsExitsWithThePosition(final String mode) throws IOException {
         final Page page = ticketForALong(mode);
         final double foretold = number(page.locator(".send dd").last());
@@ -189,7 +185,6 @@ final class PerpetualsSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldEndTheExitsOfALimitOrderWhenThatIsCancelled() {
         final Page page = ticketForALong("CROSS");
         page.getByLabel("Type").selectOption("LIMIT");
@@ -237,7 +232,6 @@ final class PerpetualsSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldShowTheMoneyOfTheStatementsInEveryTotal() throws IOException {
         final Page page = ticketForALong("ISOLATED");
         page.locator("#send").click();
@@ -275,7 +269,6 @@ final class PerpetualsSystemTest {
     }
 
     @Test
-    @Tag("gate")
     void shouldOpenWithAPastAndATightSpread() {
         final RestClient anybody = RestClient.anonymous(exchange.url());
         assertEquals(100, anybody.get("/fapi/v1/klines?symbol=BTCUSDC&interval=1d&limit=100").ok().json().size());
@@ -390,7 +383,6 @@ final class PerpetualsSystemTest {
     /** It runs last, because it drops the history. */
     @Test
     @Order(Integer.MAX_VALUE)
-    @Tag("gate")
     void shouldKeepTheBooks() throws SQLException {
         assertTrue(exchange.command("reconcile").ok().output().contains("positions"));
         assertTrue(exchange.command("export", "futures").ok().output().contains(",USDC,BTC_USDC-PERP,TRADE,"));

@@ -5,7 +5,6 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.process.LogTail;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +23,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * {@code -Dbourse.record=VERSION}. A recording is never changed afterwards.
  */
 @Tag("gate")
-@Isolated("A request that times out while another test starts a cluster would count as a difference.")
 final class RecordedProgramsTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "../.."));
     private static final Path FOLDER = ROOT.resolve("tests/system-tests/src/test/resources/releases");

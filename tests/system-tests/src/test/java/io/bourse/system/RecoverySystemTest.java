@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Recoveries of an exchange on one machine that need two procedures in a row. */
 @Timeout(600)
-@Tag("slow")
+@Tag("restores")
 final class RecoverySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int FAULTY = 4;

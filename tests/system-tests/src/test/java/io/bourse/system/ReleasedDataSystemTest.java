@@ -7,7 +7,6 @@ import io.bourse.deploy.process.LogTail;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import io.bourse.system.StoredExchange.State;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,8 +27,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The folders, backups and stores that earlier releases stored open in this one. */
-@Tag("gate")
-@Order(ExchangeProcess.MANY_PROCESSES)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class ReleasedDataSystemTest {
     private static final String MIGRATIONS = "select count(*) from flyway_schema_history";
@@ -45,6 +42,7 @@ final class ReleasedDataSystemTest {
     }
 
     @Test
+    @Tag("old-releases")
     void shouldOpenDataFormat2() throws IOException {
         release = Release.V0_4_0;
         try (ExchangeProcess clean = exchange("clean"); ExchangeProcess restored = exchange("restored");
@@ -89,6 +87,7 @@ final class ReleasedDataSystemTest {
     }
 
     @Test
+    @Tag("old-releases")
     void shouldOpenDataFormat3AndRunBesideItsRelease() throws IOException {
         release = Release.V0_8_0;
         try (ExchangeProcess running = exchange("running"); ExchangeProcess clean = exchange("clean");
@@ -119,6 +118,7 @@ final class ReleasedDataSystemTest {
 
     /** The release has snapshot records 11, and users and custody in its log. */
     @Test
+    @Tag("releases")
     void shouldOpenRelease09AndServeUnderItsLeader() throws IOException {
         release = Release.V0_9_0;
         try (ExchangeProcess running = exchange("running"); ExchangeProcess killed = exchange("killed");
@@ -161,6 +161,7 @@ final class ReleasedDataSystemTest {
 
     /** The release has snapshot records 12, compact events, perpetuals and bank payments. */
     @Test
+    @Tag("releases")
     void shouldOpenRelease010AndUpgradeItWhileItRuns() throws IOException {
         release = Release.V0_10_0;
         assertOpensAndUpgradesWhileItRuns();
@@ -168,6 +169,7 @@ final class ReleasedDataSystemTest {
 
     /** The release has snapshot records 13, background snapshots, packed history, bookings, backstops and their fills. */
     @Test
+    @Tag("releases")
     void shouldOpenRelease011AndUpgradeItWhileItRuns() throws IOException {
         release = Release.V0_11_0;
         assertOpensAndUpgradesWhileItRuns();
@@ -175,6 +177,7 @@ final class ReleasedDataSystemTest {
 
     /** The release has packed events, and its leader hands over when it is stopped. */
     @Test
+    @Tag("gate")
     void shouldOpenRelease012AndUpgradeItWhileItRuns() throws IOException {
         release = Release.V0_12_0;
         assertOpensAndUpgradesWhileItRuns();

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("clients")
 final class SeedFaultsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static ExchangeProcess exchange;

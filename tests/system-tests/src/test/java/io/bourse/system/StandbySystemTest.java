@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,8 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * exactly once. The test also checks what the processes expose: their sockets, and no secret keys.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("restores")
 final class StandbySystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final String PRICE = "150.00";

@@ -1,11 +1,9 @@
 package io.bourse.system;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +27,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs docs/operate/install.md and docs/operate/runbooks.md in order. {@link HostsUpgradeSystemTest} runs the upgrade. */
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
 final class ThreeHostsSystemTest {
     private static final String SECOND_SITE = "## Second site";
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
@@ -49,6 +45,7 @@ final class ThreeHostsSystemTest {
     }
 
     @Test
+    @Tag("packages")
     void shouldTradeOverATunnelAfterTheStepsOfTheGuide() throws IOException, InterruptedException {
         final String said = Guide.follow(TARGET.resolve("three-hosts"), Packages.file(".deb"), QuickStarts.OPTIONS,
             installation());
@@ -56,8 +53,7 @@ final class ThreeHostsSystemTest {
     }
 
     @Test
-    @ResourceLock(Hosts.MACHINE)
-    @Tag("alone")
+    @Tag("runbooks")
     void shouldDoWhatTheRunbooksSay() throws IOException, InterruptedException {
         final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final Path folder = TARGET.resolve("runbooks");
@@ -72,8 +68,7 @@ final class ThreeHostsSystemTest {
     }
 
     @Test
-    @ResourceLock(Hosts.MACHINE)
-    @Tag("alone")
+    @Tag("second-site")
     void shouldTakeOverAtASecondSiteAndReturn() throws IOException, InterruptedException {
         final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final String said = Guide.follow(TARGET.resolve("second-site"), Packages.file(".deb"), "",

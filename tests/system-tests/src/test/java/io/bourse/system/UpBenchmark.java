@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.Figures;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -13,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What {@code ./bourse up} costs and how fast it recovers. It needs an idle machine, and runs only when it is named. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
+@Tag("benchmarks")
 final class UpBenchmark {
     private static final int IDLE_CPU_LIMIT_PERCENT = 15;
     private static final long IDLE_WINDOW_MS = 4_000;

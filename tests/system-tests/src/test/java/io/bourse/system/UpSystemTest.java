@@ -11,8 +11,6 @@ import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,13 +30,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests {@code ./bourse up} from the perspective of a new user, including its error messages. */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("operations")
 final class UpSystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int WEEKS_OF_THE_PAST = 25;
 
     @Test
+    @Tag("gate")
     void shouldRunTheDemoAndLoseNothingWhenKilled() throws IOException {
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("up-demo")) {
             final CommandResult up = exchange.launch().ok();
@@ -74,7 +73,6 @@ final class UpSystemTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldServeItsToolsAndExamples() throws IOException {
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("up-tools")) {
             exchange.up();
@@ -162,7 +160,6 @@ final class UpSystemTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepItsStateExactly() {
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("up-idle", "--no-demo")) {
             exchange.up();
@@ -189,7 +186,6 @@ final class UpSystemTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldSayWhatStandsInItsWay() throws IOException {
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("up-refused", "--no-demo", "--members", "1")) {
             try (ServerSocket occupied = new ServerSocket(exchange.httpPort(), 1, InetAddress.getLoopbackAddress())) {

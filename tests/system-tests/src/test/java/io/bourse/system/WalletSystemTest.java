@@ -8,8 +8,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The wallet between a real exchange and real nodes on loopback. */
-@Tag("slow")
+@Tag("wallet")
 final class WalletSystemTest {
     private static ExchangeProcess exchange;
     private static WalletRig rig;
@@ -72,37 +70,30 @@ final class WalletSystemTest {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Deposits extends EvmDepositCases {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Withdrawals extends EvmWithdrawalCases {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Nodes extends EvmNodeCases {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Limits extends EvmLimitCases {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Bitcoin extends BitcoinCases {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
     final class Campaign extends WalletCampaignCases {
     }
 
     @Nested
-    @Execution(ExecutionMode.SAME_THREAD)
     final class AsProcess extends WalletProcessCases {
     }
 }

@@ -3,11 +3,9 @@ package io.bourse.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,10 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * a time limit, so it gets that far only while no other test takes the cores.
  */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
-@Tag("slow")
-@Tag("alone")
-@ResourceLock(Hosts.MACHINE)
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("operations")
 final class WarmUpSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final List<String> MEMBERS = List.of("member-0", "member-1", "member-2");

@@ -124,7 +124,7 @@ class BackupStoreTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("tools")
     void shouldKeepBackupsInABucket() throws Exception {
         final String program = System.getenv("BOURSE_TEST_S3");
         assumeTrue(program != null, "SKIPPED backups in S3: BOURSE_TEST_S3 is not set, see .ci/release");

@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Coverage-guided fuzzing of {@link FrameDecoder}, seeded with the examples of docs/reference/binary-messages.md. Its result must
  * not depend on TCP segments, and the generated codecs must be able to read each accepted message within its frame.
  */
-@Tag("gate")
+@Tag("fuzzing")
 public final class FrameFuzzTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)### (\\w+) \\((\\d+)\\).*?```(.*?)```");
     private static final Map<Integer, Object> CODECS = new HashMap<>();

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * logons and orders may throw only what the session answers with a reject.
  */
 @SuppressWarnings("deprecation")
-@Tag("gate")
+@Tag("fuzzing")
 public final class FixFuzzTest {
     private static final Instrument MARKET = new Instrument(1, "A_Q", new Asset(1, "A", 3), new Asset(2, "Q", 6), 10_000, 1, 10,
         1, 1_000_000, 1_000_000, 0, Long.MAX_VALUE, 0, 0, 0, InstrumentState.TRADING);

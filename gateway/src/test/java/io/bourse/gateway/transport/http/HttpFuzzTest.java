@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Coverage-guided fuzzing. The first byte of an input selects the HTTP pipeline, one of two WebSocket APIs, or an order. */
-@Tag("gate")
+@Tag("fuzzing")
 public final class HttpFuzzTest {
     private static final String UPGRADE = " HTTP/1.1\r\nHost: a\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n" +
         "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n\r\n";

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-@Tag("slow")
+@Tag("benchmarks")
 @Timeout(600)
 final class MeasuredExchangeTest {
     @Test

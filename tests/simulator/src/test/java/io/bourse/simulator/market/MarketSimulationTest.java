@@ -6,6 +6,7 @@ import io.bourse.simulator.loader.Run;
 import io.bourse.simulator.loader.Simulator;
 import io.bourse.simulator.loader.Subject;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.EnumMap;
@@ -26,6 +27,7 @@ final class MarketSimulationTest {
     }
 
     @Test
+    @Tag("simulation")
     void shouldFindWhatTheRulesOfRelease011DoInATrueCrash() {
         final Set<Finding> missed = EnumSet.of(Finding.MARK_LEFT_BEHIND, Finding.NEWCOMER_PAID, Finding.ENTRY_UNPROTECTED,
             Finding.STOP_MET_ITS_OWNER, Finding.STOP_GAVE_AWAY, Finding.STOP_NOT_TRIGGERED, Finding.FUND_SOLD_CHEAPLY,
@@ -35,6 +37,7 @@ final class MarketSimulationTest {
     }
 
     @Test
+    @Tag("simulation")
     void shouldRepeatARunThatReachesEveryKindOfLiquidation() {
         final Simulator simulator = Simulator.load(Subject.MARKET, Map.of());
         final Run run = simulator.run(1, 400, null);

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Each check of the market simulation finds a defect that is put into the code of the exchange. */
-@Tag("gate")
+@Tag("simulation")
 final class PlantedMarketDefectsTest {
     private static final int SEEDS_MAX = 60;
 

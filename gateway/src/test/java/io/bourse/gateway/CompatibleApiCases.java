@@ -34,14 +34,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests signatures and error codes of {@code /api/v3}. The system tests cover client libraries. */
-class CompatibleApiTest {
+abstract class CompatibleApiCases {
     private static final String LIMIT = "symbol=CCCQQQ&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=";
     private static TestExchange exchange;
     private static RestClient user;
 
     @BeforeAll
     static void start() throws Exception {
-        exchange = TestExchange.start();
+        exchange = ProtocolsTest.exchange();
         exchange.defineAssets("CCC", "QQQ");
         assertEquals(200, exchange.operator().post("/api/v1/admin/markets", Map.of("symbol", "CCC_QQQ", "base", "CCC",
             "quote", "QQQ", "tick_size", "0.01", "step_size", "0.001", "min_notional", "1")).status());
@@ -52,9 +52,7 @@ class CompatibleApiTest {
 
     @AfterAll
     static void stop() {
-        if (exchange != null) {
-            exchange.close();
-        }
+        exchange.closeOtherGateways();
     }
 
     private static String timed(final String parameters) {

@@ -39,7 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests FIX on two gateways of one exchange, with an unmodified QuickFIX/J initiator and with raw messages. */
 @Timeout(120)
-class FixTest {
+abstract class FixCases {
     private static final String MARKET = "FIX_QUO";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss");
     private static TestExchange exchange;
@@ -54,7 +54,7 @@ class FixTest {
 
     @BeforeAll
     static void start() throws Exception {
-        exchange = TestExchange.start();
+        exchange = ProtocolsTest.exchange();
         exchange.defineAssets("FIX", "QUO");
         exchange.defineMarket("FIX", "QUO");
         exchange.defineMarket("QUO", "FIX");
@@ -69,7 +69,7 @@ class FixTest {
     @AfterAll
     static void stop() throws Exception {
         client.close();
-        exchange.close();
+        exchange.closeOtherGateways();
     }
 
     private static FixClient client(
@@ -132,7 +132,7 @@ class FixTest {
 
     /** Reconnects to either gateway, with and without a message store. No report is lost and no order is duplicated. */
     @Test
-    @Tag("slow")
+    @Tag("protocols")
     void shouldGoOnAtAnyGatewayWithAndWithoutStore() throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
         final RestClient other = exchange.trader("FIX", "QUO");
@@ -169,6 +169,7 @@ class FixTest {
 
     /** Unacknowledged orders may or may not have been executed. Each must be entered exactly once. */
     @Test
+    @Tag("protocols")
     void shouldEnterEachOrderOnceWhenTheGatewayStops() throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
         final Map<Long, String> reports = FixClient.noReports();
@@ -286,6 +287,7 @@ class FixTest {
         49=8 | CompID problem
         34=4294967298 | field 34 is not a number, or is too large
         """)
+    @Tag("protocols")
     void shouldEndASessionThatBreaksTheRules(final String change, final String reason) throws Exception {
         final Map<String, String> fields = new LinkedHashMap<>(Map.of("34", "2", "49", "10", "56", "BOURSE"));
         fields.put(change.split("=")[0], change.split("=")[1]);
@@ -316,6 +318,7 @@ class FixTest {
 
     /** The orders were entered and confirmed on an earlier connection. One of them trades and ends while the client is away. */
     @Test
+    @Tag("protocols")
     void shouldReportEarlierOrdersWithoutPostgres() throws Exception {
         exchange.defineAssets("OLD");
         exchange.defineMarket("OLD", "QUO");
@@ -404,7 +407,7 @@ class FixTest {
 
     /** Each of these fills is held back for a moment, and together they fill the connection's buffer several times. */
     @Test
-    @Tag("slow")
+    @Tag("protocols")
     void shouldSendABacklogOfFillsByAmountOnceAndInOrder() throws Exception {
         final int fills = 900;
         exchange.defineAssets("LAG");
@@ -470,6 +473,7 @@ class FixTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldLimitEarlyMessagesAlsoIfOthersAreInSequence() throws Exception {
         final StringBuilder messages = new StringBuilder(message("A", logon(13)));
         for (int i = 0; i < 1_001; i++) {
@@ -480,6 +484,7 @@ class FixTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldDisconnectAClientThatAsksWithoutReading() throws Exception {
         try (Socket socket = new Socket("127.0.0.1", first.fixPort())) {
             socket.getOutputStream().write(message("A", logon(14)).getBytes(StandardCharsets.ISO_8859_1));
@@ -524,6 +529,7 @@ class FixTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldHonourTheInstructionsOfAnOrder() throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
         try (FixClient desk = client(first, user, "instructed", FixClient.noReports())) {
@@ -691,7 +697,7 @@ class FixTest {
     /** The engine does not send NextExpectedMsgSeqNum. */
     @ParameterizedTest
     @CsvSource({"DESK", "7"})
-    @Tag("slow")
+    @Tag("protocols")
     void shouldRecoverByResendRequestsAtAnyGateway(final String compId) throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
         final Map<Long, String> reports = FixClient.noReports();
@@ -712,6 +718,7 @@ class FixTest {
 
     @ParameterizedTest
     @CsvSource({"true", "false"})
+    @Tag("protocols")
     void shouldSendConfirmedFillsAgain(final boolean hasDefaults) throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
         final Path store = folder.resolve("standby" + hasDefaults);
@@ -738,6 +745,7 @@ class FixTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldNotEnterAnEndedOrderAgainThatHasPossResend() throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
         final String order = "11=again 55=FIX_QUO 54=1 38=1 40=2 44=1 59=3 97=Y";
@@ -758,6 +766,7 @@ class FixTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldNotAskAgainForAnOrderThatWasRejectedAsLate() throws Exception {
         final String late = TIME.format(LocalDateTime.now(ZoneOffset.UTC).minusSeconds(125));
         final Map<String, String> order = new LinkedHashMap<>(Map.of("34", "2", "49", "10", "56", "BOURSE", "52", late));

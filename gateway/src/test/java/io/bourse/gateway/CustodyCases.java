@@ -42,7 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Withdrawals between their request and their settlement: approvals by operators, and reports to a wallet service. */
-class CustodyTest {
+abstract class CustodyCases {
     private static final String PASSWORD = "correct horse";
     private static TestExchange exchange;
     private static Gateway gateway;
@@ -54,7 +54,7 @@ class CustodyTest {
 
     @BeforeAll
     static void start() throws Exception {
-        exchange = TestExchange.start();
+        exchange = ProtocolsTest.exchange();
         exchange.defineAssets("BIG", "DAY", "TWO");
         gateway = exchange.gateway(2, "--identity", "signed", "--address-delay", "0");
         final RestClient anybody = TestExchange.client(gateway.port());
@@ -71,9 +71,7 @@ class CustodyTest {
 
     @AfterAll
     static void stop() {
-        if (exchange != null) {
-            exchange.close();
-        }
+        exchange.closeOtherGateways();
     }
 
     private static String withdraw(final String quantity, final String key) throws Exception {
@@ -316,7 +314,7 @@ class CustodyTest {
 
     /** The wallet service stalls after the headers of its first answer, and fails in another way at the second attempt. */
     @Test
-    @Tag("slow")
+    @Tag("protocols")
     void shouldGoOnReportingAndSayWhyWhenAWalletServiceStalls(@TempDir final Path folder) throws Exception {
         final String stalled = withdraw("1", "stalled");
         final AtomicInteger attempts = new AtomicInteger();

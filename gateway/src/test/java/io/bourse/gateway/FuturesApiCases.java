@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What trading bots need of {@code /fapi}. Each test has a market at 1,000, with offers at 1,000 and bids at 990. */
 @Timeout(120)
-final class FuturesApiTest {
+abstract class FuturesApiCases {
     private static final AtomicInteger MARKETS = new AtomicInteger();
     private static final String BID = "side=BUY&type=LIMIT&quantity=1&price=900";
     private static TestExchange exchange;
@@ -36,7 +36,7 @@ final class FuturesApiTest {
 
     @BeforeAll
     static void start() throws Exception {
-        exchange = TestExchange.start();
+        exchange = ProtocolsTest.exchange();
         exchange.defineAssets("Q");
         final Users.NewKey key = exchange.withUsers(users -> {
             final UUID id = UUID.randomUUID();
@@ -49,7 +49,7 @@ final class FuturesApiTest {
 
     @AfterAll
     static void stop() {
-        exchange.close();
+        exchange.closeOtherGateways();
     }
 
     @BeforeEach

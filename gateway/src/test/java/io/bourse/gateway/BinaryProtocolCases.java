@@ -45,7 +45,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Tests the binary protocol on two gateways of one exchange, including all kinds of disconnect. */
 @Timeout(120)
 @ExtendWith(LeakWatch.class)
-class BinaryProtocolTest {
+abstract class BinaryProtocolCases {
     private static final String MARKET = "BIN_QUO";
     private static final Consumer<LogonEncoder> SELDOM = logon -> logon.heartbeatMs(30_000);
     private static TestExchange exchange;
@@ -55,7 +55,7 @@ class BinaryProtocolTest {
 
     @BeforeAll
     static void start() throws Exception {
-        exchange = TestExchange.start();
+        exchange = ProtocolsTest.exchange();
         exchange.defineAssets("BIN", "QUO", "MMB", "MMQ");
         exchange.defineMarket("BIN", "QUO");
         exchange.defineMarket("MMB", "MMQ");
@@ -71,7 +71,7 @@ class BinaryProtocolTest {
 
     @AfterAll
     static void stop() {
-        exchange.close();
+        exchange.closeOtherGateways();
     }
 
     private static Consumer<NewOrderEncoder> limit(final long request, final Side side, final long quantity, final long price) {
@@ -368,7 +368,7 @@ class BinaryProtocolTest {
 
     /** The gateway buffers 1 MB of reports. A slow reader is disconnected and recovers the rest from the recordings. */
     @Test
-    @Tag("slow")
+    @Tag("protocols")
     void shouldDisconnectAReaderThatIsTooSlowAndLoseNothing() throws Exception {
         final RestClient user = exchange.trader("BIN", "QUO");
         final int orders = 8_000;

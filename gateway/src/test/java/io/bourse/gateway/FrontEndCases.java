@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the parts of {@code /api/v1} and {@code /ws} that a front end uses. */
-class FrontEndTest {
+abstract class FrontEndCases {
     private static final String ORIGIN = "http://localhost:5173";
 
     private static TestExchange exchange;
@@ -25,7 +25,7 @@ class FrontEndTest {
 
     @BeforeAll
     static void start() throws Exception {
-        exchange = TestExchange.start();
+        exchange = ProtocolsTest.exchange();
         exchange.defineAssets("SOL", "USDC");
         exchange.defineMarket("SOL", "USDC");
         gateway = exchange.gateway(2, "--month-interval", "1m");
@@ -33,7 +33,7 @@ class FrontEndTest {
 
     @AfterAll
     static void stop() {
-        exchange.close();
+        exchange.closeOtherGateways();
     }
 
     /** It runs at another origin, signs nothing, sends JSON numbers and times in seconds, and connects to the root path. */
