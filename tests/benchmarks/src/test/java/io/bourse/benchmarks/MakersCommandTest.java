@@ -19,17 +19,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Runs {@code ./bourse bench makers} on a smaller account. The simulator checks the same promises by counting steps. */
 @Timeout(600)
 final class MakersCommandTest {
+    private static final int STEP_COUNT = 14;
+    private static final int RATIO_MAX = 3;
+    /** What the scheduler of two busy cores can add to the median of a step. */
+    private static final int NOISE_MS = 25;
+
     private final StringWriter out = new StringWriter();
 
     @Test
     @Tag("benchmarks")
-    void shouldTimeEveryStepOfBothAccounts() throws IOException {
-        assertEquals(0, run("makers", "--runs=1", "--reports=50000", "--orders=2000", "--json", "--script=../../bourse"),
+    void shouldServeAnOldAndLargeAccountAboutAsFastAsANewOne() throws IOException {
+        assertEquals(0, run("makers", "--runs=5", "--reports=50000", "--orders=2000", "--json", "--script=../../bourse"),
             out::toString);
 
         final JsonNode steps = new ObjectMapper().readTree(out.toString());
-        assertTrue(steps.has("fix_logon") && steps.has("fix_quote_cancel"), steps::toString);
-        steps.forEach(step -> assertTrue(step.path("ratio").asDouble() > 0, steps::toString));
+        assertEquals(STEP_COUNT, steps.size(), steps::toString);
+        for (final JsonNode step : steps) {
+            final double oldMs = step.get("oldMs").asDouble();
+            final double newMs = step.get("newMs").asDouble();
+            assertEquals(oldMs / newMs, step.get("ratio").asDouble(), 1e-9, steps::toString);
+            assertTrue(oldMs <= RATIO_MAX * newMs + NOISE_MS, steps::toString);
+        }
     }
 
     @ParameterizedTest
