@@ -7,6 +7,7 @@ import io.bourse.engine.StateVisitor;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.RequestMarketSnapshotDecoder;
 import io.bourse.schema.StorageReportDecoder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteOrder;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Sends the messages of members, market-data and persistence with extreme values, as every principal. Nothing may throw, and only
  * a member's storage report may change the state.
  */
+@Tag("gate")
 class PrincipalBadInputTest {
     private static final long[] EXTREMES = {0, -1, 1, 2, 3, 5, 61, 62, 63, 64, 255, Long.MAX_VALUE, Long.MIN_VALUE,
         Integer.MAX_VALUE, Integer.MIN_VALUE};

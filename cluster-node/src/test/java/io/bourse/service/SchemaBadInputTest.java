@@ -227,6 +227,7 @@ class SchemaBadInputTest {
 
     /** Combines extreme values in consecutive commands to produce overflows, reused ids and ids of other accounts. */
     @Test
+    @Tag("gate")
     void shouldRefuseSeveralExtremesAtOnceAndChangeNothing() {
         final long base = Seeds.seed();
         for (int run = 0; run < RUNS; run++) {
@@ -249,6 +250,7 @@ class SchemaBadInputTest {
 
     /** Covers truncated messages, wrong block lengths, and unknown versions and templates. */
     @Test
+    @Tag("gate")
     void shouldRefuseMessagesOfAnotherShapeAndChangeNothing() {
         begin();
         for (final String example : EXAMPLES) {

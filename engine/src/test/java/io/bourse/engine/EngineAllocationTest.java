@@ -2,6 +2,7 @@ package io.bourse.engine;
 
 import io.bourse.engine.book.Side;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -11,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that commands allocate nothing once the pools have grown, and reports the cost per command. */
+@Tag("gate")
 class EngineAllocationTest {
     private static final int WARM_UP = 1_500_000;
     private static final int MEASURED = 1_500_000;

@@ -115,6 +115,7 @@ class MarketDataAgentTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldWriteEverythingAgainWhenRedisIsFlushed() {
         awaitApplied();
         commands(300);
@@ -131,6 +132,7 @@ class MarketDataAgentTest {
     }
 
     @Test
+    @Tag("stores")
     void shouldWriteEverythingAgainWhenRedisHasEvictedAKey() {
         awaitApplied();
         commands(300);
@@ -192,6 +194,7 @@ class MarketDataAgentTest {
     }
 
     @Test
+    @Tag("stores")
     void shouldShowNoOlderBookWhileAllEventsAreReadAgain() {
         awaitApplied();
         // Produce more events than the delayed agent reads in 4 s.
@@ -264,6 +267,7 @@ class MarketDataAgentTest {
     }
 
     @Test
+    @Tag("stores")
     void shouldBeRightSoonAfterRedisWasPaused() {
         awaitApplied();
         commands(300);

@@ -1,5 +1,6 @@
 package io.bourse.net;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.ThrowingConsumer;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 @Timeout(60)
+@Tag("gate")
 final class DeadlineTest {
     private static final Duration LIMIT = Duration.ofSeconds(2);
 

@@ -16,6 +16,7 @@ import io.bourse.wire.EventFrame;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the cluster client against one member in this JVM. */
 @Timeout(90)
+@Tag("gate")
 final class ClusterAgentTest {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(10);
 

@@ -72,6 +72,7 @@ class MigrationsTest {
     }
 
     @Test
+    @Tag("stores")
     void shouldAddTakerVolumesToExistingBars() throws Exception {
         final Postgres database = TestPostgres.shared().newEmptyDatabase();
         Migrations.migrate(database, "9");

@@ -12,6 +12,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.sql.SQLException;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the rows written for stops, amends, self-trade prevention, transfers and settings. */
+@Tag("gate")
 class RuleBookEventsTest {
     private static final long TIME_NS = 1_700_000_000_123_456_789L;
 
