@@ -278,8 +278,9 @@ abstract class BinaryProtocolCases {
         try (BinaryClient client = new BinaryClient(first.binaryPort()).logOn(user, 1, 0)) {
             client.await("LogonAck");
             client.send(new BalancesRequestEncoder(), request -> request.queryId(3));
-            assertFields("queryId=3 available=110000000000 locked=0 decimals=6 symbol=BIN", client.await("Balance"));
-            assertFields("count=4", client.await("QueryDone"));
+            assertFields("queryId=3 available=110000000000 locked=0 decimals=6",
+                client.await(each -> "BIN".equals(each.text("symbol")), "the balance of BIN"));
+            assertFields("count=" + ok(user.get("/api/v1/user/balances")).json().size(), client.await("QueryDone"));
             client.send(new InstrumentsRequestEncoder(), request -> request.queryId(4));
             assertFields("tickSize=10000 lotSize=1000 baseDecimals=6 quoteDecimals=6 state=TRADING",
                 client.await(each -> MARKET.equals(each.text("symbol")), MARKET));

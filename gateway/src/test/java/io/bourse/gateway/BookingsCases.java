@@ -7,6 +7,7 @@ import io.bourse.gateway.testing.TestExchange;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -236,6 +237,7 @@ abstract class BookingsCases {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("protocols")
     void shouldGiveEachCustomerWhatStayedInTheAccount(final long seed) {
         final Random random = new Random(new SplittableRandom(seed).nextLong());
         final BankHistory bank = new BankHistory(random, asset, references);
@@ -272,6 +274,7 @@ abstract class BookingsCases {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("protocols")
     void shouldCountNothingTwiceInTheStatementsOfARealBank(final long seed) {
         final Random random = new Random(new SplittableRandom(seed).nextLong());
         final RealBankHistory bank = new RealBankHistory(random, asset, references);

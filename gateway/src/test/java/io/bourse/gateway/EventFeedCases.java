@@ -138,6 +138,7 @@ abstract class EventFeedCases {
     }
 
     @Test
+    @Tag("protocols")
     void shouldLetOneKeyHoldOnlyItsShareOfTheReaders() {
         final RestClient greedy = exchange.newViewer();
         final String target = FEED + "?event_types=position&wait_ms=2000&cursor=" + now();

@@ -148,6 +148,7 @@ class GatewayTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldPageTradesWithoutAHoleAtAnyMoment() throws Exception {
         final String market = market();
         final RestClient seller = anybody.newUser();

@@ -22,6 +22,7 @@ import io.bourse.trading.TimeInForce;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +167,7 @@ abstract class MakerCases {
 
     /** Both responses are larger than what may wait for a client that does not read, together with the buffers of the socket. */
     @Test
+    @Tag("protocols")
     void shouldKeepASessionThatSendsWhileALargeResponseWaits() throws Exception {
         final int orderCount = 60_000;
         final int market = exchange.defineMarket("MKC", "MKQ");

@@ -6,6 +6,7 @@ import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -240,6 +241,7 @@ abstract class OrderRulesCases {
     }
 
     @Test
+    @Tag("gate")
     void shouldHonourEveryTimeInForce() throws Exception {
         final String market = market();
         final RestClient maker = anybody.newUser();

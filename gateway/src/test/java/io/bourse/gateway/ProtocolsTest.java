@@ -33,6 +33,7 @@ class ProtocolsTest {
     }
 
     @Nested
+    @Tag("gate")
     final class DefaultSelfTradePrevention extends DefaultSelfTradePreventionCases {
     }
 
@@ -90,6 +91,7 @@ class ProtocolsTest {
     }
 
     @Nested
+    @Tag("gate")
     final class FuturesApi extends FuturesApiCases {
     }
 }

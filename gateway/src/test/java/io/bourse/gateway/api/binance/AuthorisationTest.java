@@ -8,6 +8,7 @@ import io.bourse.gateway.api.binance.CompatibleApi.Endpoint;
 import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Sends every request of {@code /api/v3} and of its WebSocket API with the ids of one user, as everybody else. */
+@Tag("gate")
 class AuthorisationTest {
     private static final String ORDER = "symbol=AAAQQQ&side=BUY&type=LIMIT&timeInForce=GTC&quantity=2&price=3";
     /** Part of each name and amount of the owner. */

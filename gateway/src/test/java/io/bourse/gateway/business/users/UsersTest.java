@@ -18,6 +18,7 @@ import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.schema.ResultCode;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +121,7 @@ class UsersTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldKeepSecretsValidThroughARotationOfTheMasterKey() throws Exception {
         create(ALICE, null, null);
         final Users.NewKey key = users.apiKeys().createKey(ALICE);

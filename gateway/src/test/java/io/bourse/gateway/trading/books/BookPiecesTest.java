@@ -13,6 +13,7 @@ import io.bourse.trading.BookDepth;
 import io.bourse.trading.BookLevelDecoder;
 import io.bourse.trading.BookOrderDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A gateway that loads its books in pieces gets exactly those of the engine, whatever happens between the pieces. */
+@Tag("gate")
 class BookPiecesTest {
     private static final int SEEDS = Integer.getInteger("seeds", 30);
     private static final int STEPS_MAX = 50_000;

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,7 @@ class ProxiesTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldSpeakHttpsAndFollowARenewedCertificate(@TempDir final Path folder) throws Exception {
         final X509Certificate old = certificate(folder, "old");
         final X509Certificate renewed = certificate(folder, "new");

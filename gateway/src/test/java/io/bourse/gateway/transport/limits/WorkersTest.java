@@ -3,6 +3,7 @@ package io.bourse.gateway.transport.limits;
 import io.bourse.gateway.transport.http.HttpErrors;
 import io.bourse.gateway.transport.request.RequestErrors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +43,7 @@ class WorkersTest {
     }
 
     @Test
+    @Tag("protocols")
     void shouldRefuseAFloodAndStillRunCancels() {
         final CompletableFuture<String> last = flood("0");
         assertEquals(429, status(workers.submit(Work.ORDER, "0", () -> "")));
