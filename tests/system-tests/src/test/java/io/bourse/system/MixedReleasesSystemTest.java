@@ -31,6 +31,9 @@ final class MixedReleasesSystemTest {
             final int first = (earlier + 2) % 3;
             cluster(exchange, "kill", upgraded).ok();
             startUpgraded(exchange, upgraded);
+            // A member that has just started is shown as a follower before its leader has heard of it.
+            Await.until("the leader to reach member " + upgraded, PATIENCE,
+                () -> !cluster(exchange, "handover", "--to=" + upgraded).output().contains("cannot be reached"));
             assertRefused("newer release", cluster(exchange, "handover", "--to=" + upgraded));
             cluster(exchange, "handover", "--to=" + first).ok();
             assertEquals(first, leader(exchange), "the earlier release hands over beside an upgraded follower");
