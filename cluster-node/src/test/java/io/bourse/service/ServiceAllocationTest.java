@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that no kind of command allocates between decoding it and encoding its events. */
-@Tag("gate")
+@Tag("members")
 class ServiceAllocationTest {
     private static final int WARM_UP = 1_000_000;
     private static final int MEASURED = 500_000;
