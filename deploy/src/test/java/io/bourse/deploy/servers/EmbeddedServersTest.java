@@ -151,7 +151,8 @@ class EmbeddedServersTest {
     @ParameterizedTest
     @ValueSource(strings = {"micromamba", "apt-get"})
     void shouldRunADownloadedServer(final String tool) throws Exception {
-        assumeTrue(System.getenv("BOURSE_TEST_REDIS") != null, "SKIPPED downloads: BOURSE_TEST_REDIS is not set, see .ci/release");
+        assumeTrue(System.getenv("BOURSE_TEST_REDIS") != null,
+            "SKIPPED downloads: BOURSE_TEST_REDIS is not set, see .ci/release");
         final Path downloaded = temporary.resolve("a download");
         final Process download = new ProcessBuilder("bash", "src/download-redis.sh", tool, downloaded.toString())
             .redirectErrorStream(true).start();

@@ -49,7 +49,8 @@ final class Placements {
             collectTests(type);
         }
         for (final ClassTree type : classes) {
-            if (type.getSimpleName().toString().matches(INCLUDED) && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT)) {
+            final boolean isAbstract = type.getModifiers().getFlags().contains(Modifier.ABSTRACT);
+            if (type.getSimpleName().toString().matches(INCLUDED) && !isAbstract) {
                 place(type, List.of());
             }
         }
