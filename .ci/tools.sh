@@ -61,13 +61,25 @@ install_containers() { # podman, Docker Compose, the control plane of Kubernetes
   fi
 }
 
-install_stage_tools() { # a stage; what its tests would build for themselves is built first, so that it uses none of their time
-  install_gate_tools
-  case "$1" in fuzzing | simulation | members | elections | protocols) return ;; esac
+install_system_tools() {
   # A browser and its fonts, a node for the wallet, monitoring, a load balancer, WireGuard, PgBouncer, and faults of clocks and disks.
   install_debian chromium-headless-shell fonts-dejavu-core fonts-wqy-microhei litecoind prometheus prometheus-node-exporter \
     haproxy wireguard-tools wireguard-go tcpdump pgbouncer faketime fiu-utils
   install_stores
+}
+
+install_stage_tools() { # a stage; what its tests would build for themselves is built first, so that it uses none of their time
+  install_gate_tools
+  case "$1" in
+    fuzzing | simulation | members | elections | protocols) ;;
+    stores) install_stores ;;
+    tools)
+      install_debian prometheus
+      install_stores
+      install_conda test-s3 weed seaweedfs=4.18
+      export BOURSE_TEST_S3="$CACHE/test-s3/bin/weed" ;;
+    *) install_system_tools ;;
+  esac
   case "$1" in
     clients | operations)
       install_tools_of_examples
@@ -75,8 +87,5 @@ install_stage_tools() { # a stage; what its tests would build for themselves is 
     pages | wallet | restores | chaos) bash scripts/install-npm.sh chains clients ;;
     releases | old-releases) bash scripts/build-releases.sh > /dev/null ;;
     packages) install_containers ;;
-    tools)
-      install_conda test-s3 weed seaweedfs=4.18
-      export BOURSE_TEST_S3="$CACHE/test-s3/bin/weed" ;;
   esac
 }
