@@ -38,7 +38,6 @@ class BackgroundSnapshotTest {
     Path folder;
 
     @Test
-    @Tag("gate")
     void shouldWriteTheSameBytesAsAMemberThatPausesAndStartFromThem() {
         try (TestCluster cluster = new TestCluster(folder, 3, "power"); TestGateway gateway = cluster.gateway(1)) {
             cluster.start(0);

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The leader crashes at each stage of a rolling upgrade from the previous release, and hands over where it can. */
 @Timeout(600)
-@Tag("gate")
+@Tag("elections")
 final class MixedReleasesSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
