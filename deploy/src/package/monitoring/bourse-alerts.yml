@@ -23,6 +23,13 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has found its data damaged'
           description: 'Repair it before another member fails. Runbook: Damaged member.'
+      - alert: BourseHistoryConflict
+        expr: bourse_member_conflict == 1
+        for: 0s
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.instance }} has committed entries that the leader lacks'
+          description: 'Acknowledged commands are at stake. Stop the gateways, and delete nothing. Runbook: Conflicting histories.'
       - alert: BourseManyElections
         expr: max(bourse_member_term) - max(max_over_time(bourse_member_term[10m] offset 10m)) > 3
         for: 0s
@@ -78,7 +85,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: '{{ $labels.source }} has events that the members lack'
-          description: 'Only the members were restored. Stop the gateways and complete the restore. Runbook: Restore a backup.'
+          description: 'Stop the gateways. If only the members were restored, complete that restore. Otherwise they have lost commands. Runbook: Conflicting histories.'
       - alert: BourseDiskLow
         expr: disk_free_bytes{role="member"} / disk_total_bytes{role="member"} < 0.2
         for: 1m

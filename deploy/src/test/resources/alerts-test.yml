@@ -14,6 +14,7 @@ tests:
       - {series: 'bourse_member_leader{instance="a:9401"}', values: '0x90'}
       - {series: 'bourse_member_term{instance="a:9401"}', values: '0+1x90'}
       - {series: 'bourse_member_needs_repair{instance="a:9401"}', values: '1x90'}
+      - {series: 'bourse_member_conflict{instance="c:9401"}', values: '1x90'}
       - {series: 'bourse_gateway_connected{instance="a:9402"}', values: '0x90'}
       - {series: 'disk_free_bytes{instance="a:9401",role="member",path="/var/lib/bourse"}', values: '10x90'}
       - {series: 'disk_total_bytes{instance="a:9401",role="member",path="/var/lib/bourse"}', values: '100x90'}
@@ -47,7 +48,7 @@ tests:
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 31}]
+        exp_samples: [{labels: '{}', value: 32}]
   - name: a reconciliation is old, and there has never been a backup
     interval: 1m
     input_series:

@@ -23,6 +23,7 @@ import io.bourse.media.MediaDriverSettings;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchiveExtent;
 import io.bourse.node.recording.ArchivePurge;
+import io.bourse.node.recording.ArchiveRepair;
 import io.bourse.node.recording.EventReplication;
 import io.bourse.node.recording.KeptSnapshots;
 import io.bourse.node.recording.MemberArchives;
@@ -33,7 +34,6 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -185,16 +185,26 @@ public final class BackupNode implements AutoCloseable {
             // A member must never start from a part of the files.
             final Path draft = memberDir.resolveSibling(memberDir.getFileName() + ".new");
             IoUtil.delete(draft.toFile(), false);
-            DiskSpace.require(draft, DiskSpace.lengthOf(backup.archive().toPath()), "the folder of a member");
-            for (final File part : List.of(backup.archive(), backup.cluster())) {
-                copyContent(part.toPath(), Files.createDirectories(draft.resolve(part.getName())));
-            }
+            copyParts(backupDir, draft);
             RecordingCut.eventsAtEndOfLog(draft);
             FileSync.sync(draft);
             FileSync.sync(Files.move(draft, memberDir, StandardCopyOption.ATOMIC_MOVE).toAbsolutePath().getParent());
             backup.markClean();
         } catch (final IOException failure) {
             throw new NodeException("backup " + backupDir + " cannot be copied to " + memberDir + ": " + failure, failure);
+        }
+    }
+
+    /** Makes a backup of the folder of a member that does not run. That folder may be refused, and is only read. */
+    public static void copyStopped(final Path memberDir, final Path backupDir) throws IOException {
+        copyParts(memberDir, backupDir);
+        ArchiveRepair.repair(backupDir.resolve("archive"), DataFolder.isStoppedCleanly(memberDir));
+    }
+
+    private static void copyParts(final Path source, final Path target) throws IOException {
+        DiskSpace.require(target, DiskSpace.lengthOf(source.resolve("archive")), "the folder of a member");
+        for (final String part : List.of("archive", "cluster")) {
+            copyContent(source.resolve(part), Files.createDirectories(target.resolve(part)));
         }
     }
 

@@ -18,6 +18,7 @@ import io.bourse.engine.EngineLimits;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.node.consensus.ConsensusGuard;
 import io.bourse.node.election.Leadership;
+import io.bourse.node.exit.FolderRefusal;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.memory.MemberMemory;
@@ -44,7 +45,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -175,11 +175,6 @@ public final class ClusterNode implements AutoCloseable {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         return 0 == ClusterTool.isLeader(
             new PrintStream(out, true, StandardCharsets.UTF_8), dataDir.resolve("cluster").toFile());
-    }
-
-    /** Reason why the data of a member must not be used again; empty if it may be used. */
-    public static Optional<String> refusal(final Path dataDir) {
-        return DataFolder.refusal(dataDir);
     }
 
     /** Id of this member. */
@@ -423,7 +418,7 @@ public final class ClusterNode implements AutoCloseable {
         if (error instanceof DivergedException) {
             final String reason = "its state or events differ from those of the other members, so it must not serve: " +
                 error.getMessage() + repairAdvice();
-            folder.refuse("member " + memberId + " was stopped: " + reason);
+            folder.refuse(MemberExit.DIVERGED, "member " + memberId + " was stopped: " + reason);
             fail(new NodeException(MemberExit.DIVERGED, reason, error));
         } else if (error instanceof DamagedSnapshotException) {
             fail(new NodeException(MemberExit.DAMAGED, error.getMessage() + repairAdvice(), error));
@@ -433,8 +428,8 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     private void onConflict(final String conflict) {
-        final String reason = conflict + ". It has kept them";
-        folder.refuse("member " + memberId + " was stopped: " + reason);
+        final String reason = conflict + ". It has kept them. " + FolderRefusal.CONFLICT_ADVICE;
+        folder.refuse(MemberExit.CONFLICT, "member " + memberId + " was stopped: " + reason);
         fail(new NodeException(MemberExit.CONFLICT, reason));
     }
 

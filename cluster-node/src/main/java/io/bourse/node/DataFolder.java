@@ -1,6 +1,7 @@
 package io.bourse.node;
 
 import io.bourse.config.FileSync;
+import io.bourse.node.exit.FolderRefusal;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchiveRepair;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 final class DataFolder implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final String RUNNING = "running";
-    private static final String REFUSED = "refused";
 
     private final Path path;
     private final FileChannel channel;
@@ -53,8 +52,8 @@ final class DataFolder implements AutoCloseable {
                 throw new NodeException("data folder " + path + " is in use by another member: stop it first");
             }
             final DataFolder folder = new DataFolder(path, channel);
-            refusal(path).ifPresent(reason -> {
-                throw new NodeException(MemberExit.DIVERGED, reason);
+            FolderRefusal.of(path).ifPresent(refusal -> {
+                throw new NodeException(refusal.exit(), refusal.reason());
             });
             final boolean wasClean = !Files.exists(path.resolve(RUNNING));
             if (!wasClean) {
@@ -107,21 +106,10 @@ final class DataFolder implements AutoCloseable {
         return Files.exists(folder.resolve(LOCK)) && Files.notExists(folder.resolve(RUNNING));
     }
 
-    /** Reason why a folder must not be used again; empty if it may be used. */
-    static Optional<String> refusal(final Path folder) {
+    /** Marks the folder as refused, so that every later start ends with this exit code and reason. */
+    void refuse(final MemberExit exit, final String reason) {
         try {
-            return Files.exists(folder.resolve(REFUSED)) ?
-                Optional.of(Files.readString(folder.resolve(REFUSED)).trim()) : Optional.empty();
-        } catch (final IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
-    /** Marks the folder as refused because its state differs from that of the other members; no later start uses it. */
-    void refuse(final String reason) {
-        try {
-            Files.writeString(path.resolve(REFUSED), reason + "\n");
-            FileSync.sync(path.resolve(REFUSED));
+            FileSync.sync(Files.writeString(FolderRefusal.fileIn(path), new FolderRefusal(exit, reason).text()));
             FileSync.sync(path);
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);

@@ -7,9 +7,14 @@ import io.bourse.client.EventStreamReader;
 import io.bourse.client.EventsRemovedException;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
+import io.bourse.node.recording.KeptHistory;
 import io.bourse.node.recording.RecordedFiles;
 import io.bourse.node.recording.RestoreMark;
+import io.bourse.schema.DepositAppliedDecoder;
+import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.EventPacketReader;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -130,6 +136,29 @@ class HousekeepingTest {
             assertEquals(MemberExit.LEFT_BEHIND, reason.exit());
             assertTrue(reason.getMessage().contains("./bourse cluster replace " + down), reason.getMessage());
             gateway.depositSurely(1, 1);
+        }
+    }
+
+    @Test
+    void shouldCompareHistoriesWhoseFirstLogIsGone() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder, 1).with(SMALL).startAll(); TestGateway gateway = cluster.gateway(1)) {
+            setUp(gateway);
+            while (logStart(cluster, 0) == 0) {
+                final long before = cluster.node(0).snapshotCount();
+                gateway.depositSurely(1, 1);
+                grow(gateway, 3 * MEGABYTE);
+                TestCluster.await("a snapshot", () -> cluster.node(0).snapshotCount() > before);
+            }
+            cluster.stop(0);
+            BackupNode.copyStopped(cluster.dataDir(0), folder.resolve("outdated"));
+            cluster.start(0);
+            gateway.connectAndLogon();
+            gateway.depositSurely(1, 77);
+            cluster.stop(0);
+            final List<Path> members = List.of(folder.resolve("outdated"), cluster.dataDir(0), cluster.dataDir(0));
+
+            assertEquals(List.of(77L), depositsGivenUp(members, 0));
+            assertEquals(List.of(), depositsGivenUp(members, 1));
         }
     }
 
@@ -284,6 +313,31 @@ class HousekeepingTest {
 
     private static ConsumerSession session(final TestCluster cluster, final String name) {
         return new ConsumerSession(cluster.connection.aeron(), cluster.endpoints, cluster.key(name));
+    }
+
+    private static List<Long> depositsGivenUp(final List<Path> members, final int keptId) {
+        final List<Long> amounts = new ArrayList<>();
+        final EventPacketReader packet = new EventPacketReader();
+        final KeptHistory.Result result = KeptHistory.compare(members, keptId, new KeptHistory.Listener() {
+            @Override
+            public void onKept(final DirectBuffer buffer, final int length) {
+                assertTrue(packet.wrap(buffer, 0, length));
+            }
+
+            @Override
+            public void onGivenUp(
+                final DirectBuffer buffer, final int offset, final int length, final long begin, final long end) {
+                assertTrue(packet.wrap(buffer, offset, length));
+                while (packet.next()) {
+                    if (EventFrame.templateId(packet.frame(), 0) == DepositAppliedDecoder.TEMPLATE_ID) {
+                        amounts.add(new DepositAppliedDecoder()
+                            .wrapAndApplyHeader(packet.frame(), 0, new MessageHeaderDecoder()).amount());
+                    }
+                }
+            }
+        });
+        assertEquals(List.of(), result.uncomparedIds());
+        return amounts;
     }
 
     private static void setUp(final TestGateway gateway) {

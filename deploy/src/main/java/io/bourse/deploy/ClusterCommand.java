@@ -16,6 +16,7 @@ import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.recovery.BackupCommand;
 import io.bourse.deploy.recovery.PromoteCommand;
+import io.bourse.deploy.recovery.ResolveCommand;
 import io.bourse.deploy.recovery.RestoreCommand;
 import io.bourse.deploy.recovery.members.HandoverCommand;
 import io.bourse.deploy.recovery.members.RepairCommand;
@@ -43,8 +44,8 @@ import java.nio.file.Path;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
         InstallCommand.class, PromoteCommand.class, EventFormatCommand.class, HandoverCommand.class, RepairCommand.class,
-        EarlierNames.Status.class, EarlierNames.Top.class, EarlierNames.Snapshot.class, EarlierNames.Audit.class,
-        EarlierNames.Down.class, EarlierNames.Shutdown.class},
+        ResolveCommand.class, EarlierNames.Status.class, EarlierNames.Top.class, EarlierNames.Snapshot.class,
+        EarlierNames.Audit.class, EarlierNames.Down.class, EarlierNames.Shutdown.class},
     description = "Runs an exchange with a process for each role, and manages its members.")
 public final class ClusterCommand implements Runnable {
     @Spec
@@ -53,7 +54,7 @@ public final class ClusterCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: up, kill-leader, kill, start, handover, "
-            + "restart, replace, backup, restore, init, install, promote, event-format or key");
+            + "restart, replace, backup, restore, resolve, init, install, promote, event-format or key");
     }
 
     @Command(name = "up", mixinStandardHelpOptions = true, description = "Starts every process that is not running, and " +

@@ -18,7 +18,7 @@ public enum MemberExit {
     LEFT_BEHIND(6),
     /** An operator has requested a restart, which the supervisor of the process performs. */
     RESTART(7),
-    /** The leader's log lacks entries that this member has committed. The member has kept them. */
+    /** The leader's log lacks entries that this member has committed. It has kept them: {@code ./bourse cluster resolve}. */
     CONFLICT(8);
 
     private final int code;

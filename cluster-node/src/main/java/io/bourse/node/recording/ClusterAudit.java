@@ -269,14 +269,9 @@ public final class ClusterAudit {
     }
 
     private Optional<Snapshot> firstSnapshot(final MemberRecordings member) throws IOException {
-        final long start = member.log().start();
-        if (isQuick) {
-            return member.snapshots().stream().filter(each -> each.logPosition() >= start && isEverywhere(each))
-                .reduce((older, newer) -> newer);
-        }
-        final Optional<Snapshot> ofUpgrade = member.snapshotOfUpgrade();
-        return ofUpgrade.isPresent() || member.hasReplayableBeginning() ? ofUpgrade :
-            member.snapshots().stream().filter(each -> each.logPosition() >= start).findFirst();
+        return isQuick ? member.snapshots().stream()
+            .filter(each -> each.logPosition() >= member.log().start() && isEverywhere(each)).reduce((older, newer) -> newer)
+            : member.firstSnapshot();
     }
 
     private boolean isEverywhere(final Snapshot snapshot) {

@@ -149,6 +149,13 @@ final class MemberRecordings {
         return Optional.empty();
     }
 
+    /** The snapshot at which the longest replay begins; empty if that begins with the empty state, or if there is none. */
+    Optional<Snapshot> firstSnapshot() throws IOException {
+        final Optional<Snapshot> ofUpgrade = snapshotOfUpgrade();
+        return ofUpgrade.isPresent() || hasReplayableBeginning() ? ofUpgrade :
+            snapshots.stream().filter(each -> each.logPosition() >= log.start()).findFirst();
+    }
+
     /** Whether the log can be replayed from the empty state: it is complete, and was begun with the present rules. */
     boolean hasReplayableBeginning() throws IOException {
         return log.start() == 0 && !hasEarlierRules(log.recording());

@@ -133,6 +133,12 @@ public final class RecordingCut {
         truncate(archive, events, end.get());
     }
 
+    /** Removes the events from a position on, at which a frame begins. */
+    public static void eventsAt(final Path folder, final long position) throws IOException {
+        final Recording events = ArchiveCatalog.newest(folder.resolve("archive"), EventFrame.STREAM_ID);
+        truncate(folder.resolve("archive"), events, Math.max(position, events.startPosition()));
+    }
+
     private void onEntry(final DirectBuffer buffer, final int offset, final int length, final long position) {
         if (isReached) {
             return;

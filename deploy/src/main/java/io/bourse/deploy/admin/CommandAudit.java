@@ -46,7 +46,7 @@ public final class CommandAudit implements IExecutionStrategy {
             .stream().filter(option -> List.of("--data", "--config").contains(option.longestName()))
             .map(option -> option.longestName() + "=" + option.getValue()).toArray(String[]::new));
         // A restore replaces the log, so its entry is written only after it has succeeded.
-        final boolean isRestore = command.getCommandName().matches("restore|promote");
+        final boolean isRestore = command.getCommandName().matches("restore|promote|resolve");
         final Optional<Long> early = isRestore ? Optional.empty() : write(target, log -> begin(log, target, parsed));
         int exitCode = CommandLine.ExitCode.SOFTWARE;
         try {
@@ -68,6 +68,7 @@ public final class CommandAudit implements IExecutionStrategy {
     private static boolean isAudited(final CommandLine command) {
         return AUDITED.contains(command.getCommandName())
             || command.getCommandName().equals("down") && command.getParseResult().hasMatchedOption("--snapshot")
+            || command.getCommandName().equals("resolve") && command.getParseResult().hasMatchedOption("--keep")
             || command.getCommand() instanceof final EventFormatCommand format && format.isInstruction()
             || command.getCommand() instanceof final WalletCommand wallet && wallet.isInstruction();
     }

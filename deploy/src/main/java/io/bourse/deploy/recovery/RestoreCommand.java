@@ -91,6 +91,14 @@ public final class RestoreCommand implements Callable<Integer> {
         return 0;
     }
 
+    static void requireNoGateway(final HostFile host) {
+        for (final String url : ConfigOption.operator(host).gatewayUrls()) {
+            if (HealthCheck.of(url).status() != 0) {
+                throw new StartupException("the gateway " + url + " runs: stop all roles but the members first");
+            }
+        }
+    }
+
     private BackupFolder sourceFolder() {
         return new BackupFolder(Path.of(source).toAbsolutePath().normalize());
     }
@@ -118,11 +126,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private void restoreInstallation(final PreparedBackup backup, final HostFile host, final Path member)
         throws IOException, SQLException {
         if (only != Part.POSTGRES) {
-            for (final String url : ConfigOption.operator(host).gatewayUrls()) {
-                if (HealthCheck.of(url).status() != 0) {
-                    throw new StartupException("the gateway " + url + " runs: stop all roles but the members first");
-                }
-            }
+            requireNoGateway(host);
             backup.makeMember(member);
             new RemoteMembers(host).send(member);
         }

@@ -42,13 +42,14 @@ final class InstallationStatus implements AutoCloseable {
     /** Requests the status of all members and gateways once. */
     ObjectNode collect() {
         final ObjectNode status = JsonNodeFactory.instance.objectNode().put("config", host.path().toString());
+        final List<MemberAnswer> answers = operator.members();
         final List<Optional<MemberState>> states =
             IntStream.range(0, options.endpoints().memberCount()).mapToObj(control::state).toList();
         final Optional<Leader> leader = operator.leader();
         boolean isWell = leader.isPresent();
         leader.ifPresent(it -> status.put("leader", it.memberId()).put("term", it.leadershipTermId()));
         final ArrayNode members = status.putArray("members");
-        for (final MemberAnswer answer : operator.members()) {
+        for (final MemberAnswer answer : answers) {
             final boolean isLeader = leader.filter(it -> it.memberId() == answer.memberId()).isPresent();
             final Optional<MemberState> state = states.get(answer.memberId());
             final boolean isActive = state.filter(MemberState::isActive).isPresent();
@@ -64,6 +65,9 @@ final class InstallationStatus implements AutoCloseable {
             }
             isWell &= answer.isWell() && isActive;
         }
+        final List<String> faults = EventPositions.faults(active(answers, states), () -> active(operator.members(), states));
+        faults.forEach(status.putArray(StatusCommand.FAULTS)::add);
+        isWell &= faults.isEmpty();
         final ArrayNode gateways = status.putArray("gateways");
         for (final String url : options.gatewayUrls()) {
             final HealthCheck.Health health = HealthCheck.of(url);
@@ -76,6 +80,14 @@ final class InstallationStatus implements AutoCloseable {
         return status.put(StatusCommand.SERVING, isWell);
     }
 
+    private static List<EventPositions.Member> active(
+        final List<MemberAnswer> answers, final List<Optional<MemberState>> states) {
+        return answers.stream().filter(MemberAnswer::isWell).flatMap(answer -> states.get(answer.memberId()).stream()
+            .filter(MemberState::isActive).map(state ->
+                new EventPositions.Member(answer.memberId(), state.isLeader(), state.logPosition(), answer.eventPosition())))
+            .toList();
+    }
+
     static void print(final ObjectNode status, final PrintStream out) {
         final String row = "%-8s %-24s %-10s %-8s %16s   %s%n";
         out.printf(row, "member", "host", "role", "version", "event position", "");
@@ -85,6 +97,7 @@ final class InstallationStatus implements AutoCloseable {
         }
         out.println(status.has("leader") ? "member " + status.path("leader").asText() + " leads, term "
             + status.path("term").asText() : "no member leads");
+        status.path(StatusCommand.FAULTS).forEach(fault -> out.println(fault.asText()));
         out.println();
         for (final JsonNode gateway : status.path("gateways")) {
             out.println(gateway.path("httpUrl").asText()

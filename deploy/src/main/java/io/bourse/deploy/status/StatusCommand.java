@@ -17,7 +17,7 @@ import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.RunFile;
-import io.bourse.node.ClusterNode;
+import io.bourse.node.exit.FolderRefusal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,22 +25,27 @@ import picocli.CommandLine.Option;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Shows the processes of an exchange and their state. Exit code 0 if the exchange serves requests, 1 otherwise. */
 @Command(
     name = "status", mixinStandardHelpOptions = true,
     description =
     "Shows processes, the leader, consumer lag and wallets. Exit code 1 unless the gateway is ready or, in a multi-host " +
-        "installation, every member and gateway is healthy.")
+        "installation, every member and gateway is healthy. It is also 1 if the members have conflicting histories.")
 public class StatusCommand implements Callable<Integer> {
     /** JSON field that says whether everything is well. */
     static final String SERVING = "serving";
+    /** JSON field with a sentence for each sign that the members have different histories. */
+    static final String FAULTS = "faults";
 
     private static final String BINARY_ADDRESS = "binaryAddress";
     private static final String FIX_ADDRESS = "fixAddress";
@@ -111,7 +116,9 @@ public class StatusCommand implements Callable<Integer> {
         final boolean isReady = anyRuns && run.isPresent();
         final HealthCheck.Health health =
             isReady ? HealthCheck.of(run.get().path("httpUrl").asText()) : new HealthCheck.Health(0, "");
-        status.put("serving", health.isServing());
+        final List<String> faults = faults(folder);
+        faults.forEach(status.putArray(FAULTS)::add);
+        status.put(SERVING, health.isServing() && faults.isEmpty());
         status.set("health", health.json());
         if (isReady) {
             addGateways(status, folder, run.get(), health);
@@ -155,10 +162,7 @@ public class StatusCommand implements Callable<Integer> {
         final ArrayNode members = status.putArray("members");
         long eventPosition = -1;
         for (int i = 0; anyRuns && i < folder.members().orElse(0); i++) {
-            final boolean isAlive = new RoleProcess(folder, "member-" + i).process().isPresent()
-                || folder.pidFile(PidFile.ALL_IN_ONE).process().isPresent();
-            final Optional<MemberCounters> counters =
-                isAlive ? MemberCounters.read(folder.aeron("member-" + i)) : Optional.empty();
+            final Optional<MemberCounters> counters = counters(folder, i);
             final ObjectNode member = members.addObject().put("member", i)
                 .put("role", counters.map(each -> each.inElection() ? "ELECTION" : each.role().name()).orElse("DOWN"));
             counters.ifPresent(each -> member.put("term", each.leadershipTermId())
@@ -166,7 +170,7 @@ public class StatusCommand implements Callable<Integer> {
                 .put("refusals", each.refusals()));
             counters.filter(each -> each.stateHashPosition() >= 0).ifPresent(each -> member
                 .put("stateHash", String.format("%016x", each.stateHash())).put("stateHashPosition", each.stateHashPosition()));
-            ClusterNode.refusal(folder.member(i)).ifPresent(reason -> member.put("refused", reason));
+            FolderRefusal.of(folder.member(i)).ifPresent(refusal -> member.put("refused", refusal.reason()));
             final MemberSnapshots snapshots = MemberSnapshots.of(folder.member(i));
             snapshots.newestPosition().ifPresent(position -> member.put("snapshotPosition", position));
             if (counters.filter(each -> each.role() == Cluster.Role.LEADER).isPresent()) {
@@ -179,6 +183,31 @@ public class StatusCommand implements Callable<Integer> {
             final ObjectNode lag = status.putObject("lagBytes");
             ReaderPositions.of(folder).forEach((reader, position) -> lag.put(reader, Math.max(0, newest - position)));
         }
+    }
+
+    private static Optional<MemberCounters> counters(final DataFolder folder, final int member) {
+        final boolean isAlive = new RoleProcess(folder, "member-" + member).process().isPresent()
+            || folder.pidFile(PidFile.ALL_IN_ONE).process().isPresent();
+        return isAlive ? MemberCounters.read(folder.aeron("member-" + member)) : Optional.empty();
+    }
+
+    /** The signs that the members have different histories. */
+    private static List<String> faults(final DataFolder folder) {
+        final List<String> unequal = EventPositions.faults(active(folder), () -> active(folder));
+        return Stream.concat(unequal.stream(), IntStream.range(0, folder.members().orElse(0))
+            .filter(id -> FolderRefusal.of(folder.member(id)).filter(FolderRefusal::isConflict).isPresent())
+            .mapToObj(id -> "FAULT: member " + id + " has committed entries that the other members lack")).toList();
+    }
+
+    /** The members of the newest term. One that is paused may still call itself the leader of an earlier one. */
+    private static List<EventPositions.Member> active(final DataFolder folder) {
+        final List<Optional<MemberCounters>> all =
+            IntStream.range(0, folder.members().orElse(0)).mapToObj(id -> counters(folder, id)).toList();
+        final long term = all.stream().flatMap(Optional::stream).mapToLong(MemberCounters::leadershipTermId).max().orElse(0);
+        return IntStream.range(0, all.size()).boxed().flatMap(id -> all.get(id).stream()
+            .filter(it -> it.leadershipTermId() == term && !it.inElection() && it.eventPosition() >= 0)
+            .map(it -> new EventPositions.Member(id, it.role() == Cluster.Role.LEADER, it.commitPosition(), it.eventPosition())))
+            .toList();
     }
 
     /** The run file has the addresses of the first gateway. Only a cluster can have more. */
@@ -229,6 +258,7 @@ public class StatusCommand implements Callable<Integer> {
                 member.path("refusals").asText("-"),
                 member.has("stateHash") ? member.path("stateHash").asText() + " @ " + member.path("stateHashPosition") : "-");
         }
+        status.path(FAULTS).forEach(fault -> out.println(fault.asText()));
         for (final JsonNode member : status.path("members")) {
             if (member.has("refused")) {
                 out.println(member.path("refused").asText());
@@ -243,7 +273,8 @@ public class StatusCommand implements Callable<Integer> {
             return;
         }
         out.println("gateway      " + run.path("httpUrl").asText()
-            + (status.path("serving").asBoolean() ? " serves: " : " does not serve: ") + status.path("health"));
+            + (status.path("gateways").path(0).path(SERVING).asBoolean() ? " serves: " : " does not serve: ")
+            + status.path("health"));
         for (final JsonNode gateway : status.path("gateways")) {
             if (gateway.path("gateway").asInt() > 1) {
                 out.println("gateway-" + gateway.path("gateway").asText() + "    " + gateway.path("httpUrl").asText()

@@ -30,11 +30,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ThreeHostsSystemTest {
     private static final String SECOND_SITE = "## Second site";
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
-    /** These need hundreds of megabytes of state, or concern no runbook. The file alerts-test.yml checks their rules. */
+    /** These need hundreds of megabytes of state, or concern no runbook of this test. alerts-test.yml checks their rules. */
     private static final Set<String> OF_NO_RUNBOOK =
         Set.of("BourseMemberMemoryShort", "BourseVacuumBlocked", "BourseWraparoundNear", "BourseReplicaBehind",
             "BourseHeapLow", "BourseUserMemoryLow", "BoursePaymentMemoryHigh", "BourseProposalWaits", "BourseMemberPaused",
-            "BourseSnapshotLate");
+            "BourseSnapshotLate", "BourseHistoryConflict");
     /** The first fields of an OTLP span in hexadecimal: trace id, span id, optional parent id, and the start of the name. */
     private static final Pattern SPAN = Pattern.compile("0a10(.{32})1208(.{16})(?:2208(.{16}))?2a..(.{14})");
 
@@ -72,7 +72,7 @@ final class ThreeHostsSystemTest {
     void shouldTakeOverAtASecondSiteAndReturn() throws IOException, InterruptedException {
         final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final String said = Guide.follow(TARGET.resolve("second-site"), Packages.file(".deb"), "",
-            installation() + guide.stepsFrom(SECOND_SITE));
+            installation() + guide.steps(SECOND_SITE, "## Conflicting histories"));
         assertTrue(said.contains("figure: second site at "), said);
         assertTrue(said.contains("figure: the first site trades again"), said);
     }

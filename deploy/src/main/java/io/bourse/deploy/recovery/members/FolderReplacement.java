@@ -5,6 +5,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.node.BackupNode;
+import io.bourse.node.exit.FolderRefusal;
 import io.bourse.node.exit.NodeException;
 
 import java.io.IOException;
@@ -19,6 +20,14 @@ import java.util.Optional;
 public record FolderReplacement(int member, Path folder, MemberCopy source, Duration timeout, Progress progress) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
+    /** Refuses a folder that has committed entries which the other members lack. */
+    static void requireNoConflict(final int member, final Path folder) {
+        if (FolderRefusal.of(folder).filter(FolderRefusal::isConflict).isPresent()) {
+            throw new StartupException("member " + member + " was not replaced, because it has committed entries that the "
+                + "others lack. " + FolderRefusal.CONFLICT_ADVICE);
+        }
+    }
+
     /**
      * Shortens the copy by a new snapshot, while the member may still run. Any complete snapshot serves, because the log leads on
      * from it.
@@ -31,6 +40,7 @@ public record FolderReplacement(int member, Path folder, MemberCopy source, Dura
 
     /** The member must not run, because the copy needs everything that it has acknowledged. */
     void run() {
+        requireNoConflict(member, folder);
         final Path copy = beside(folder, ".copy");
         final Path fresh = beside(folder, ".fresh");
         DataFolder.deleteTree(copy);

@@ -49,6 +49,7 @@ final class LocalReplacement {
 
     /** If the copy fails, a member that has run is started again with its old folder. */
     void run(final Duration timeout) {
+        FolderReplacement.requireNoConflict(member, folder.member(member));
         requireHealthyOthers();
         progress.step("all other members are healthy");
         final FolderReplacement replacement =

@@ -61,6 +61,7 @@ public final class MemberProcess {
     /** Null while the member does not run. */
     private volatile ClusterNode node;
     private volatile String damage = "";
+    private volatile boolean isInConflict;
     private volatile boolean isStopped;
 
     public MemberProcess(final HostFile host) {
@@ -72,8 +73,11 @@ public final class MemberProcess {
 
     /** Runs the member and returns the exit code of the process. */
     public int run() {
-        Gauge.builder("bourse.member.needs.repair", () -> damage.isEmpty() ? 0 : 1)
+        Gauge.builder("bourse.member.needs.repair", () -> damage.isEmpty() || isInConflict ? 0 : 1)
             .description("1 if the member has found its data damaged and waits for a repair").register(Metrics.globalRegistry);
+        Gauge.builder("bourse.member.conflict", () -> isInConflict ? 1 : 0)
+            .description("1 if the member has stopped because its leader lacks committed entries")
+            .register(Metrics.globalRegistry);
         final ClusterKey key = ClusterKey.read(options.clusterKeyFile());
         try (ControlPort _ = new ControlPort(options.endpoints(), options.memberId(), key, this::onCommand)) {
             Thread.ofVirtual().name("cluster-key").start(() -> endIfRefused(key));
@@ -85,6 +89,7 @@ public final class MemberProcess {
                 if (code == MemberExit.WRONG_OPTIONS.code() || !MemberExit.needsOperator(code)) {
                     return code;
                 }
+                isInConflict = code == MemberExit.CONFLICT.code();
                 damage = reason;
             }
             return exit.join().code();

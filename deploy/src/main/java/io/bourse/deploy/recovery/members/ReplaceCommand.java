@@ -65,6 +65,7 @@ public final class ReplaceCommand implements Callable<Integer> {
     /** Checks the other members and prepares the replacement of this host's member, which may still run. */
     static FolderReplacement prepareHere(final HostFile host, final Progress progress, final Duration timeout) {
         final NodeOptions options = memberOptions(host);
+        FolderReplacement.requireNoConflict(options.memberId(), options.dataDir());
         final RemoteMembers members = new RemoteMembers(host);
         members.requireOthersActive(options.memberId());
         members.awaitLeader();

@@ -3,7 +3,6 @@ package io.bourse.gateway.trading.feed;
 import io.bourse.client.Asset;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.Instrument;
-import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.feed.FeedEvent.Head;
 import io.bourse.gateway.trading.feed.FeedEvent.OrderChange;
 import io.bourse.gateway.trading.feed.FeedEvent.OrderName;
@@ -39,22 +38,26 @@ import org.agrona.DirectBuffer;
 
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 
 /**
  * Turns recorded events into those of the feed. It names each kind that it shows, so the rows of users, which hold secrets and
  * password hashes, cannot reach a reader.
  */
-final class FeedAdapter {
+public final class FeedAdapter {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final Catalogue catalogue;
+    private final IntFunction<Asset> assets;
+    private final IntFunction<Instrument> markets;
 
-    FeedAdapter(final Catalogue catalogue) {
-        this.catalogue = catalogue;
+    /** Both functions find a definition by its id, and throw if there is none. */
+    public FeedAdapter(final IntFunction<Asset> assets, final IntFunction<Instrument> markets) {
+        this.assets = assets;
+        this.markets = markets;
     }
 
     /** The type of a recorded event in the feed; null if the feed leaves it out. */
-    Type type(final DirectBuffer buffer, final int offset) {
+    public Type type(final DirectBuffer buffer, final int offset) {
         return switch (EventFrame.templateId(buffer, offset)) {
             case AccountCreatedDecoder.TEMPLATE_ID -> Type.ACCOUNT;
             case OrderAcceptedDecoder.TEMPLATE_ID, OrderAmendedDecoder.TEMPLATE_ID, OrderTriggeredDecoder.TEMPLATE_ID,
@@ -72,7 +75,7 @@ final class FeedAdapter {
     }
 
     /** Converts an event that has a type. */
-    FeedEvent convert(final Type type, final DirectBuffer buffer, final int offset, final EventCheckpoint place) {
+    public FeedEvent convert(final Type type, final DirectBuffer buffer, final int offset, final EventCheckpoint place) {
         final Head head = new Head(type, place.cursor(), place.eventSequence(),
             TimeUnit.NANOSECONDS.toMillis(EventFrame.timestampNs(buffer, offset)));
         return switch (EventFrame.templateId(buffer, offset)) {
@@ -114,7 +117,7 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final OrderAcceptedDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         final FeedEvent.Terms terms = new FeedEvent.Terms(it.orderType().name(), it.timeInForce().name(),
             ifPositive(it.quoteAmount(), market::quoteText), ifPositive(it.stopPriceTicks(), market::priceText),
             ifPositive(it.trailingDeltaBasisPoints(), Long::valueOf), ifPositive(it.displayLots(), market::quantityText),
@@ -127,7 +130,7 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final OrderAmendedDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         return new FeedEvent.Order(head, OrderChange.AMENDED,
             name(it.accountId(), market, it.orderId(), it.clientOrderId(), it.side()),
             ifPositive(it.priceTicks(), market::priceText), market.quantityText(it.quantityLots()),
@@ -135,13 +138,13 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final OrderTriggeredDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         return new FeedEvent.Order(head, OrderChange.TRIGGERED,
             name(it.accountId(), market, it.orderId(), it.clientOrderId(), it.side()), null, null, null, null, null, null);
     }
 
     private FeedEvent convert(final Head head, final OrderCancelledDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         return new FeedEvent.Order(head, OrderChange.CANCELLED,
             name(it.accountId(), market, it.orderId(), it.clientOrderId(), it.side()),
             ifPositive(it.priceTicks(), market::priceText), null, market.quantityText(it.executedLots()),
@@ -149,7 +152,7 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final OrderExpiredDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         final OrderName name = name(it.accountId(), market, it.orderId(), it.clientOrderId(), it.side());
         if (head.eventType() == Type.FILL) {
             return new FeedEvent.Fill(head, name, OffBookFill.id(it.orderId()), market.priceText(it.priceTicks()),
@@ -160,7 +163,7 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final TradeDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         final Asset ofMaker = market.feeAsset(it.makerFeeAssetId(), it.takerSide() == Side.SELL);
         final Asset ofTaker = market.feeAsset(it.takerFeeAssetId(), it.takerSide() == Side.BUY);
         return new FeedEvent.Trade(head, market.symbol(), it.tradeId(), market.priceText(it.priceTicks()),
@@ -172,7 +175,7 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final PreventedMatchDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         return new FeedEvent.PreventedMatch(head, market.symbol(), market.priceText(it.priceTicks()),
             new Party(it.makerAccountId(), Long.toString(it.makerOrderId()), opposite(it.takerSide()), null, null,
                 market.quantityText(it.makerPreventedLots()), market.quantityText(it.makerRemainingLots())),
@@ -181,27 +184,27 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final BalanceChangedDecoder it) {
-        final Asset asset = catalogue.requiredAsset(it.assetId());
+        final Asset asset = assets.apply(it.assetId());
         return new FeedEvent.Ledger(head, it.accountId(), asset.symbol(), it.cause().name(),
             ifPositive(it.referenceId(), Long::toString),
-            it.instrumentId() == 0 ? null : catalogue.requiredInstrument(it.instrumentId()).symbol(),
+            it.instrumentId() == 0 ? null : markets.apply(it.instrumentId()).symbol(),
             asset.amountText(it.availableDelta()), asset.amountText(it.lockedDelta()), asset.amountText(it.available()),
             asset.amountText(it.locked()));
     }
 
     private FeedEvent convert(final Head head, final DepositAppliedDecoder it) {
-        final Asset asset = catalogue.requiredAsset(it.assetId());
+        final Asset asset = assets.apply(it.assetId());
         return new Payment(head, PaymentStep.DEPOSIT, it.accountId(), asset.symbol(), asset.amountText(it.amount()), null, null);
     }
 
     private FeedEvent convert(final Head head, final WithdrawalRequestedDecoder it) {
-        final Asset asset = catalogue.requiredAsset(it.assetId());
+        final Asset asset = assets.apply(it.assetId());
         return new Payment(head, PaymentStep.WITHDRAWAL_REQUESTED, it.accountId(), asset.symbol(), asset.amountText(it.amount()),
             Long.toString(it.withdrawalId()), null);
     }
 
     private FeedEvent convert(final Head head, final WithdrawalFinishedDecoder it) {
-        final Asset asset = catalogue.requiredAsset(it.assetId());
+        final Asset asset = assets.apply(it.assetId());
         final PaymentStep step =
             it.outcome() == WithdrawalOutcome.SETTLED ? PaymentStep.WITHDRAWAL_SETTLED : PaymentStep.WITHDRAWAL_REJECTED;
         return new Payment(head, step, it.accountId(), asset.symbol(), asset.amountText(it.amount()),
@@ -209,20 +212,20 @@ final class FeedAdapter {
     }
 
     private FeedEvent convert(final Head head, final TransferAppliedDecoder it) {
-        final Asset asset = catalogue.requiredAsset(it.assetId());
+        final Asset asset = assets.apply(it.assetId());
         return new Payment(head, PaymentStep.TRANSFER, it.accountId(), asset.symbol(), asset.amountText(it.amount()), null,
             it.toAccountId());
     }
 
     private FeedEvent convert(final Head head, final PositionChangedDecoder it) {
-        final Asset asset = catalogue.requiredAsset(it.assetId());
+        final Asset asset = assets.apply(it.assetId());
         return new FeedEvent.Position(head, it.accountId(), asset.symbol(), it.cause().name(),
             ifPositive(it.referenceId(), Long::toString), ifPositive(it.orderId(), Long::toString), asset.amountText(it.amount()),
             asset.amountText(it.fee()), asset.amountText(it.walletBalance()), it.instrumentId() == 0 ? null : holding(it));
     }
 
     private FeedEvent.Holding holding(final PositionChangedDecoder it) {
-        final Instrument market = catalogue.requiredInstrument(it.instrumentId());
+        final Instrument market = markets.apply(it.instrumentId());
         final boolean isFill = it.filledLots() != 0;
         return new FeedEvent.Holding(market.symbol(), isFill ? market.quantityText(it.filledLots()) : null,
             isFill ? market.priceText(it.priceTicks()) : null, market.quantityText(it.lots()), market.quoteText(it.cost()),

@@ -24,7 +24,7 @@ final class FeedReader implements EventHandler, AutoCloseable {
 
     /** @param from null to begin with the next new event */
     FeedReader(final MemberEvents.Source members, final Catalogue catalogue, final EventCheckpoint from) {
-        adapter = new FeedAdapter(catalogue);
+        adapter = new FeedAdapter(catalogue::requiredAsset, catalogue::requiredInstrument);
         beginsNow = from == null;
         reader = beginsNow ? EventStreamReader.fromRecent(members, LAST_PACKET, this) :
             EventStreamReader.impatient(members, from, this);
