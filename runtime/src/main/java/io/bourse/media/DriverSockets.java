@@ -8,6 +8,7 @@ import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.collections.MutableBoolean;
@@ -148,6 +149,14 @@ final class DriverSockets implements AutoCloseable {
                 public int addDestination(final ReceiveDestinationTransport transport) {
                     register(transport.receiveDatagramChannel(), isReadable);
                     return super.addDestination(transport);
+                }
+
+                @Override
+                public void onSetupMessage(
+                    final SetupFlyweight header, final UnsafeBuffer buffer, final int length, final InetSocketAddress source,
+                    final int transportIndex) {
+                    super.onSetupMessage(header, buffer, length, source, transportIndex);
+                    FailedImages.forget(dispatcher, header.sessionId(), header.streamId());
                 }
 
                 @Override

@@ -3,6 +3,8 @@ package io.bourse.media;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.Subscription;
+import io.aeron.driver.CongestionControlSupplier;
+import io.aeron.driver.DefaultCongestionControlSupplier;
 import io.aeron.driver.media.PortManager;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.media.WildcardPortManager;
@@ -112,6 +114,30 @@ class EmbeddedDriverTest {
             aeron.addPublication(channel, 1);
             await(subscription::isConnected);
             assertEquals(ChannelEndpointStatus.ACTIVE, subscription.channelStatus());
+        }
+    }
+
+    @Test
+    void shouldReceiveAStreamWhoseFirstImageCouldNotBeCreated() {
+        final AtomicInteger attempts = new AtomicInteger();
+        final CongestionControlSupplier failingOnce = (id, channel, stream, session, term, mtu, control, source, clock, context,
+            counters) -> {
+            if (attempts.incrementAndGet() == 1) {
+                throw new IllegalStateException("no room for an image");
+            }
+            return new DefaultCongestionControlSupplier()
+                .newInstance(id, channel, stream, session, term, mtu, control, source, clock, context, counters);
+        };
+        try (EmbeddedDriver driver = EmbeddedDriver.launch(
+            MediaDriverSettings.context(temporary.resolve("driver").toString(), true).congestControlSupplier(failingOnce));
+            Aeron aeron = connect(driver)) {
+            final Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
+            await(() -> subscription.resolvedEndpoint() != null);
+
+            aeron.addPublication("aeron:udp?endpoint=" + subscription.resolvedEndpoint(), 1);
+
+            await(subscription::isConnected);
+            assertEquals(2, attempts.get());
         }
     }
 
