@@ -65,6 +65,7 @@ public final class EventStreamReader implements AutoCloseable {
     private long refusedEndPosition = Long.MIN_VALUE;
     private long knownEndPosition;
     private long behindSinceNs;
+    private long readyCount;
     private boolean isBehind;
     private boolean isClosed;
 
@@ -234,13 +235,18 @@ public final class EventStreamReader implements AutoCloseable {
         return this;
     }
 
-    /**
-     * Begins with a follower, because every order waits for the leader's archive. After a failure the reader goes on with any
-     * member. Call it before the first {@link #poll}.
-     */
-    public void avoidLeader(final int leaderMemberId) {
-        final int count = members.memberCount();
-        memberId = count == 1 ? 0 : (leaderMemberId + ThreadLocalRandom.current().nextInt(1, count)) % count;
+    int memberCount() {
+        return members.memberCount();
+    }
+
+    /** Whether a member has been asked, and still has to begin its replay or to deliver the event with this sequence. */
+    boolean awaitsMember(final long eventSequence) {
+        return member != null && (!isFollowing() || taken.eventSequence() < eventSequence);
+    }
+
+    /** A number that changes whenever a member describes its recording or sends a packet. */
+    long headway() {
+        return readyCount + (member != null && member.state() == MemberEvents.State.FOLLOWING ? member.position() : 0);
     }
 
     /**
@@ -292,6 +298,7 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     private void onReady(final long nowNs) {
+        readyCount++;
         if (member.oldestStartPosition() == Aeron.NULL_VALUE) {
             member.fail("it has no events yet");
         } else if (member.endPosition() == Aeron.NULL_VALUE) {
@@ -332,7 +339,8 @@ public final class EventStreamReader implements AutoCloseable {
         }
     }
 
-    private void turnTo(final int nextMemberId, final long nowNs) {
+    /** Continues with this member at the next poll. */
+    void turnTo(final int nextMemberId, final long nowNs) {
         closeMember();
         memberId = nextMemberId;
         nextAttemptNs = nowNs;

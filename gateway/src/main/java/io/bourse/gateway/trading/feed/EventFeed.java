@@ -5,6 +5,7 @@ import io.bourse.client.ClusterTransport;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventStreamDivergedException;
 import io.bourse.client.EventsRemovedException;
+import io.bourse.client.ReplayFollowers;
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.transport.request.RequestCode;
@@ -67,6 +68,7 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
     private final ExecutorService threads =
         Executors.newFixedThreadPool(FeedReaders.READERS_MAX, Thread.ofPlatform().daemon().name("event-feed-", 0).factory());
     private final FeedReaders readers = new FeedReaders();
+    private final ReplayFollowers followers = new ReplayFollowers();
     private final AtomicLong newestEvent = new AtomicLong();
     private final ClusterTransport members;
     private final Supplier<Optional<Leader>> leader;
@@ -127,7 +129,7 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
         FeedReader reader = null;
         final Optional<Page> page;
         try {
-            reader = kept.orElseGet(() -> open(from));
+            reader = kept.orElseGet(() -> new FeedReader(members, followers, leaderId(), catalogue, from));
             page = fill(query, reader);
         } catch (final RuntimeException failure) {
             // The events that it has passed are lost with the page, so the next request needs a new replay.
@@ -144,10 +146,8 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
         return page.orElseThrow(() -> ServerCode.STALE.error("No member has delivered the events after the cursor yet."));
     }
 
-    private FeedReader open(final EventCheckpoint from) {
-        final FeedReader reader = new FeedReader(members, catalogue, from);
-        leader.get().map(Leader::memberId).ifPresent(reader::avoidLeader);
-        return reader;
+    private int leaderId() {
+        return leader.get().map(Leader::memberId).orElse(-1);
     }
 
     /** Empty if no member responds. */
@@ -157,7 +157,7 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
         final List<FeedEvent> events = new ArrayList<>();
         long pauseNs = PAUSE_NS_MIN;
         while (!isClosed) {
-            final int count = reader.poll(query, events, leader.get().map(Leader::memberId).orElse(-1));
+            final int count = reader.poll(query, events, leaderId(), newestEvent.get());
             // The media driver sleeps unless it is told of requests and of free room.
             members.signal();
             final long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs);

@@ -4,6 +4,7 @@ import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventHandler;
 import io.bourse.client.EventStreamReader;
 import io.bourse.client.MemberEvents;
+import io.bourse.client.ReplayFollowers;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import org.agrona.DirectBuffer;
 
@@ -17,30 +18,31 @@ final class FeedReader implements EventHandler, AutoCloseable {
     private static final long LAST_PACKET = 1;
 
     private final EventStreamReader reader;
+    private final ReplayFollowers.Guide guide;
     private final FeedAdapter adapter;
     private final boolean beginsNow;
     private Set<FeedEvent.Type> types;
     private List<FeedEvent> events;
 
     /** @param from null to begin with the next new event */
-    FeedReader(final MemberEvents.Source members, final Catalogue catalogue, final EventCheckpoint from) {
+    FeedReader(
+        final MemberEvents.Source members, final ReplayFollowers followers, final int leaderId, final Catalogue catalogue,
+        final EventCheckpoint from) {
         adapter = new FeedAdapter(catalogue::requiredAsset, catalogue::requiredInstrument);
         beginsNow = from == null;
         reader = beginsNow ? EventStreamReader.fromRecent(members, LAST_PACKET, this) :
             EventStreamReader.impatient(members, from, this);
-    }
-
-    void avoidLeader(final int leaderId) {
-        reader.avoidLeader(leaderId);
+        guide = followers.guide(reader, leaderId);
     }
 
     /** Adds events to a page without blocking. Returns how many recorded events it has passed. */
-    int poll(final EventFeed.Query query, final List<FeedEvent> page, final int leaderId) {
+    int poll(final EventFeed.Query query, final List<FeedEvent> page, final int leaderId, final long newestEvent) {
         types = query.types();
         events = page;
-        reader.onLeader(leaderId, false);
         try {
-            return reader.poll(Math.min(POLL_LIMIT, query.limit() - page.size()));
+            final int count = reader.poll(Math.min(POLL_LIMIT, query.limit() - page.size()));
+            guide.check(count, leaderId, newestEvent);
+            return count;
         } finally {
             events = null;
         }

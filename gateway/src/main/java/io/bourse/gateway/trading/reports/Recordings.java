@@ -4,6 +4,7 @@ import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.client.ClusterTransport;
 import io.bourse.client.EventHandler;
 import io.bourse.client.EventStreamReader;
+import io.bourse.client.ReplayFollowers;
 import io.bourse.wire.EventFrame;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.IdleStrategy;
@@ -40,6 +41,7 @@ public final class Recordings implements AutoCloseable {
     private final ExecutorService threads =
         Executors.newFixedThreadPool(RUNNING_MAX, Thread.ofPlatform().daemon().name("report-replay-", 0).factory());
     private final Map<Long, ReportReplay> replays = new HashMap<>();
+    private final ReplayFollowers followers = new ReplayFollowers();
     private final AtomicLong newestEvent = new AtomicLong();
     private final ClusterTransport cluster;
     private final Supplier<Optional<Leader>> leader;
@@ -128,13 +130,14 @@ public final class Recordings implements AutoCloseable {
                 }
                 handler.onEvent(buffer, offset, length, checkpoint);
             })) {
-            leader.get().map(Leader::memberId).ifPresent(reader::avoidLeader);
+            final ReplayFollowers.Guide guide = followers.guide(reader, leaderId());
             long heardNs = System.nanoTime();
             while (!isDone.test(count.get())) {
                 if (isClosed || System.nanoTime() - heardNs > SILENCE_NS_MAX) {
                     return false;
                 }
                 final int events = reader.poll(POLL_LIMIT);
+                guide.check(events, leaderId(), newestEvent.get());
                 heardNs = events > 0 ? System.nanoTime() : heardNs;
                 // The media driver sleeps unless it is told of requests and of free room.
                 cluster.signal();
@@ -145,6 +148,10 @@ public final class Recordings implements AutoCloseable {
             LOG.warn("cannot read the recorded events: {}", failure.toString());
             return false;
         }
+    }
+
+    private int leaderId() {
+        return leader.get().map(Leader::memberId).orElse(-1);
     }
 
     /** Waits for the threads, because they read the memory of the Aeron client, which is closed next. */
