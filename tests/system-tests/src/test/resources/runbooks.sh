@@ -308,8 +308,9 @@ keep_master_key() {
   on 10.0.0.13 <<< 'cp -a /etc/bourse/secrets/master-key former-key'
 }
 
-names_master_key() {
-  [[ "$(http http://10.0.0.13:8080/api/v1/ready)" == *'another master key'* ]]
+names_master_key() { # beside the other gateways, it keeps its port closed
+  grep -q 'until it is ready: .*another master key' "$WORK/10.0.0.13/root/var/log/bourse@gateway.log" &&
+    ! http http://10.0.0.13:8080/api/v1/time
 }
 
 start_with_former_master_key() {

@@ -11,6 +11,7 @@ import io.bourse.persistence.query.Overview;
 import io.bourse.persistence.query.StoredOrders;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
  *
  * @param cluster    the members
  * @param loops      creates the event loops, with the sockets of clients
+ * @param isCovered  whether another gateway accepts connections
  * @param freshness  receives the events of the cluster, and tells the market data whether it is current
  * @param marketData the public data in Redis
  * @param orders     the orders in PostgreSQL
@@ -28,8 +30,9 @@ import java.util.function.Supplier;
  * @param pages      the files of the web pages by path
  */
 public record Backends(
-    ClusterTransport cluster, Supplier<EventLoops> loops, Freshness freshness, MarketDataView marketData, StoredOrders orders,
-    History history, Overview overview, EarlierAccounts earlier, Map<String, WebFile> pages) {
+    ClusterTransport cluster, Supplier<EventLoops> loops, BooleanSupplier isCovered, Freshness freshness,
+    MarketDataView marketData, StoredOrders orders, History history, Overview overview, EarlierAccounts earlier,
+    Map<String, WebFile> pages) {
     /** For the route tables, which need no cluster and no store. */
-    static final Backends NONE = new Backends(null, null, null, null, null, null, null, null, Map.of());
+    static final Backends NONE = new Backends(null, null, null, null, null, null, null, null, null, Map.of());
 }

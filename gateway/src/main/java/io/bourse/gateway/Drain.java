@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongPredicate;
 
 /**
  * Takes a gateway out of service without failing a request or cancelling an order, see docs/operate/draining.md. The gateway
@@ -31,7 +30,6 @@ final class Drain implements AutoCloseable {
     private final int drainMs;
     private final ClientSessions clients;
     private final Runnable turnUnready;
-    private final LongPredicate wasHttpUsed;
     private volatile boolean isClosed;
 
     /**
@@ -39,13 +37,16 @@ final class Drain implements AutoCloseable {
      *
      * @param drainMs     the time for the load balancer, and then again for each client that is sent away; 0 for no drain
      * @param turnUnready makes the health checks fail
-     * @param wasHttpUsed whether a client of HTTP or WebSocket was there within so many milliseconds
      */
-    Drain(final int drainMs, final ClientSessions clients, final Runnable turnUnready, final LongPredicate wasHttpUsed) {
+    Drain(final int drainMs, final ClientSessions clients, final Runnable turnUnready) {
         this.drainMs = drainMs;
         this.clients = clients;
         this.turnUnready = turnUnready;
-        this.wasHttpUsed = wasHttpUsed;
+    }
+
+    /** The longest time of a drain with this time for its steps. */
+    static long durationMsMax(final int drainMs) {
+        return 2L * drainMs + DrainStep.SendAway.RESPONSES_MS_MAX + CLOSING_MS_MAX + CANCELS_MS_MAX;
     }
 
     /** Adds a port that must accept connections until the load balancer has noticed. Returns its number. */
@@ -84,7 +85,8 @@ final class Drain implements AutoCloseable {
         turnUnready.run();
         sessionPorts.forEach(ListeningPort::close);
         tell(new DrainStep.Leave(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(drainMs), drainMs));
-        await(() -> areEmpty(sessionPorts) && !wasHttpUsed.test(drainMs), drainMs);
+        // Also an idle gateway waits, because it cannot know when its load balancer will send the next request.
+        await(() -> false, drainMs);
     }
 
     private void sendAway() {

@@ -37,6 +37,7 @@ import io.bourse.gateway.transport.identity.UserChanges;
 import io.bourse.gateway.transport.limits.Workers;
 import io.bourse.gateway.transport.tcp.ClusterLoop;
 import io.bourse.gateway.transport.tcp.EventLoops;
+import io.bourse.gateway.transport.tcp.ListeningPort;
 import io.bourse.gateway.transport.tcp.ListeningPort.PortInUseException;
 import io.bourse.gateway.transport.tcp.ReloadingTls;
 import io.bourse.gateway.transport.websocket.PolledStreams;
@@ -74,6 +75,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -89,6 +91,7 @@ public final class Gateway implements AutoCloseable {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private ClientSessions clients;
+    /** Null if the gateway was stopped before it listened. */
     private Drain drain;
     private DedicatedCores cores;
     /** Null if the cluster agent and the media driver have threads of their own. */
@@ -101,7 +104,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway and returns when it listens. The cluster may start later; until then commands are answered with 503.
+     * Starts a gateway and returns when it listens. Beside another gateway, that is when it is ready. Otherwise the cluster
+     * may start later, and until then commands are answered with 503.
      *
      * @throws IllegalArgumentException          if options contradict each other; the message says which
      * @throws PortInUseException                if it cannot listen
@@ -125,35 +129,37 @@ public final class Gateway implements AutoCloseable {
 
     /** Starts a gateway with an action for the permanent loss of its connection, see {@link AeronConnection#onLost}. */
     static Gateway launch(final GatewayOptions options, final Runnable onLost) {
-        return launch(options, gateway -> gateway.openBackends(options, onLost), () -> LOG.error(KindOfExchange.REFUSAL));
+        return launch(options, gateway -> gateway.openBackends(options, onLost));
     }
 
     /** Starts a gateway on stand-ins for the cluster, the sockets and the stores, as the simulator does. */
     public static Gateway launch(final GatewayOptions options, final Backends backends) {
-        return launch(options, gateway -> backends, () -> LOG.error(KindOfExchange.REFUSAL));
+        return launch(options, gateway -> backends);
     }
 
     /** Starts a gateway with real sockets and a real cluster, but without Redis, PostgreSQL and web pages, as a warm-up does. */
     public static Gateway launch(final GatewayOptions options, final MarketDataView marketData, final StoredOrders orders) {
         return launch(options, gateway -> new Backends(gateway.openTransport(options, () -> { }),
-            () -> EventLoops.create(options.eventLoops(), "gateway-http"), new Freshness(), marketData, orders, null, null, null,
-            Map.of()), () -> LOG.error(KindOfExchange.REFUSAL));
+            () -> EventLoops.create(options.eventLoops(), "gateway-http"), () -> false, new Freshness(), marketData, orders, null,
+            null, null, Map.of()));
+    }
+
+    private static Gateway launch(final GatewayOptions options, final Function<Gateway, Backends> backends) {
+        return launch(options, backends, () -> LOG.error(KindOfExchange.REFUSAL), Thread.currentThread()::isInterrupted);
     }
 
     private static Gateway launch(
-        final GatewayOptions options, final Function<Gateway, Backends> backends, final Runnable onRefused) {
+        final GatewayOptions options, final Function<Gateway, Backends> backends, final Runnable onRefused,
+        final BooleanSupplier isStopped) {
         final InetSocketAddress address = address(options);
         final Gateway gateway = new Gateway();
         try {
             gateway.cores = gateway.open(DedicatedCores.of(options.cores()));
-            gateway.open(options, address, backends.apply(gateway), onRefused);
+            gateway.open(options, address, backends.apply(gateway), onRefused, isStopped);
         } catch (final RuntimeException ex) {
             gateway.close();
             throw ex;
         }
-        LOG.info("gateway {} listens at {}:{}, identity {}{}{}", options.gatewayId(), options.httpHost(), gateway.port,
-            options.identity(), gateway.binaryPort < 0 ? "" : ", binary protocol at port " + gateway.binaryPort,
-            gateway.fixPort < 0 ? "" : ", FIX at port " + gateway.fixPort);
         return gateway;
     }
 
@@ -182,14 +188,16 @@ public final class Gateway implements AutoCloseable {
         checkHash(options);
         final AtomicBoolean isRefused = new AtomicBoolean();
         final Runnable onLost = () -> Runtime.getRuntime().halt(AeronConnection.EXIT_LOST);
-        try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
+        final AtomicBoolean isStopped = new AtomicBoolean();
+        try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier(() -> isStopped.set(true));
             Gateway gateway = launch(options, opening -> opening.openBackends(options, onLost), () -> {
                 isRefused.set(true);
+                isStopped.set(true);
                 barrier.signal();
-            })) {
+            }, isStopped::get)) {
             TermSignal.handle(gateway::drain, () -> System.exit(EXIT_TERMINATED));
             barrier.await();
-            LOG.info("gateway at port {} stops", gateway.port());
+            LOG.info("gateway {} stops", options.gatewayId());
         }
         if (isRefused.get()) {
             throw new IllegalArgumentException(KindOfExchange.REFUSAL);
@@ -213,7 +221,9 @@ public final class Gateway implements AutoCloseable {
 
     /** Moves the clients to other gateways, and returns when that is complete. Afterwards the gateway can only be closed. */
     public void drain() {
-        drain.run();
+        if (drain != null) {
+            drain.run();
+        }
     }
 
     /** Stops at once, without a {@link #drain}. */
@@ -225,13 +235,16 @@ public final class Gateway implements AutoCloseable {
     }
 
     private Backends openBackends(final GatewayOptions options, final Runnable onLost) {
+        // A gateway that is started twice by mistake must end before it takes the session of the running one.
+        ListeningPort.requireFree(address(options), "--http-port");
         final Postgres postgres = postgres(options);
         final History history = open(new History(postgres, InstantSource.system()));
         final Freshness freshness = new Freshness();
         final MarketDataReader reader = open(MarketDataReader.connect(options.redisUrl(), freshness::isFresh));
         return new Backends(openTransport(options, onLost),
-            () -> EventLoops.create(options.eventLoops(), "gateway-http"), freshness, reader, history.orders(), history,
-            open(new Overview(postgres)), new EarlierAccounts(postgres), files(options));
+            () -> EventLoops.create(options.eventLoops(), "gateway-http"), () -> OtherGateways.isAnyListening(options),
+            freshness, reader, history.orders(), history, open(new Overview(postgres)),
+            new EarlierAccounts(postgres), files(options));
     }
 
     private AeronTransport openTransport(final GatewayOptions options, final Runnable onLost) {
@@ -258,7 +271,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void open(
-        final GatewayOptions options, final InetSocketAddress address, final Backends backends, final Runnable onRefused) {
+        final GatewayOptions options, final InetSocketAddress address, final Backends backends, final Runnable onRefused,
+        final BooleanSupplier isStopped) {
         final boolean isDemo = options.identity() == Identity.DEMO;
         final LongSupplier clockMs = System::currentTimeMillis;
         final History history = backends.history();
@@ -307,21 +321,9 @@ public final class Gateway implements AutoCloseable {
             (session, client) -> new ApiCommands(session, client, compatibleApi, accountEvents, authenticator, clients),
             origins));
         webSockets.watchCluster(loops, cluster.requests()::isConnected);
-        final HttpServer server =
-            open(HttpServer.start(loops, address, router, origins, webSockets, options.connectionsPerAddress(),
-                options.proxies(), tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));
-        drain = open(new Drain(options.drainMs(), clients, wiring::onDrain,
-            withinMs -> router.wasUsed(withinMs) || webSockets.hasSessions()));
-        port = drain.addHttpPort(server.listeningPort());
-        openClientPorts(options, address, wiring, loops, cluster.requests(), authenticator, catalogue);
-        if (options.operatorAddress() != null) {
-            openOperatorPort(options, cluster, wiring, kind, loops);
-        }
-        if (options.mail().isOn()) {
-            cluster.addEventListener(
-                open(new MailAgent(registry, users.mailboxes(), options.mail(), options.caFile(), options.brand())));
-        }
-        openWebhook(options, wiring);
+        final SslContext httpTls = tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2");
+        final SslContext binaryTls = tls("--binary-tls", options.binaryTls(), "TLSv1.3");
+        openNotices(options, cluster, registry, users, wiring);
         cluster.start();
         polled.start();
         reader.subscribe((stream, data) -> {
@@ -329,21 +331,44 @@ public final class Gateway implements AutoCloseable {
             streams.onUpdate(stream, data);
             futures.onUpdate(stream, data);
         });
+        if (ReadyWait.await(wiring::whyNotReady, backends.isCovered(), isStopped)) {
+            drain = open(new Drain(options.drainMs(), clients, wiring::onDrain));
+            port = drain.addHttpPort(open(HttpServer.start(loops, address, router, origins, webSockets,
+                options.connectionsPerAddress(), options.proxies(), httpTls)).listeningPort());
+            openClientPorts(options, address, wiring, loops, cluster.requests(), authenticator, catalogue, binaryTls);
+            openOperatorPort(options, cluster, wiring, kind, loops, httpTls);
+            logPorts(options);
+        }
+    }
+
+    private void logPorts(final GatewayOptions options) {
+        LOG.info("gateway {} listens at {}:{}, identity {}{}{}", options.gatewayId(), options.httpHost(), port,
+            options.identity(), binaryPort < 0 ? "" : ", binary protocol at port " + binaryPort,
+            fixPort < 0 ? "" : ", FIX at port " + fixPort);
     }
 
     private void openOperatorPort(
         final GatewayOptions options, final ClusterAgent cluster, final Wiring wiring, final KindOfExchange kind,
-        final EventLoops loops) {
+        final EventLoops loops, final SslContext tls) {
+        if (options.operatorAddress() == null) {
+            return;
+        }
         final Origins origins = new Origins(Set.of(), false);
         final Router router = wiring.operatorRouter(kind, new ClusterSurvey(cluster, options), origins);
         final HttpServer server = open(HttpServer.startForOperators(loops, options.operatorAddress(), router, origins,
-            options.connectionsPerAddress(), options.proxies(),
-            tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));
+            options.connectionsPerAddress(), options.proxies(), tls));
         drain.addHttpPort(server.listeningPort());
         LOG.info("the operator's page is at {}:{}", options.operatorAddress().getHostString(), server.port());
     }
 
-    private void openWebhook(final GatewayOptions options, final Wiring wiring) {
+    /** Opens what sends mail to users, and withdrawals to a custodian. */
+    private void openNotices(
+        final GatewayOptions options, final ClusterAgent cluster, final Registry registry, final Users users,
+        final Wiring wiring) {
+        if (options.mail().isOn()) {
+            cluster.addEventListener(
+                open(new MailAgent(registry, users.mailboxes(), options.mail(), options.caFile(), options.brand())));
+        }
         if (options.custodyWebhook() == null) {
             return;
         }
@@ -356,8 +381,7 @@ public final class Gateway implements AutoCloseable {
 
     private void openClientPorts(
         final GatewayOptions options, final InetSocketAddress address, final Wiring wiring, final EventLoops loops,
-        final ClusterRequests cluster, final Authenticator authenticator, final Catalogue catalogue) {
-        final SslContext tls = tls("--binary-tls", options.binaryTls(), "TLSv1.3");
+        final ClusterRequests cluster, final Authenticator authenticator, final Catalogue catalogue, final SslContext tls) {
         if (options.binaryPort() >= 0) {
             final List<Core> own = IntStream.range(2, cores.count()).mapToObj(cores::at).toList();
             // The handshakes of TLS would delay the cluster agent.

@@ -54,8 +54,8 @@ public final class GatewayOptions extends ClientOptions {
     private int operatorPort;
 
     @Option(names = "--gateway-urls", split = ",", paramLabel = "URL",
-        description = "The gateways that the operator's page shows, such as http://10.0.0.11:8080, separated by commas. " +
-            "Default: this one")
+        description = "All gateways, such as http://10.0.0.11:8080, separated by commas. The operator's page shows them, and " +
+            "while another one listens, this one opens its ports only when it is ready. Default: this one")
     private List<URI> gatewayUrls = new ArrayList<>();
 
     @Option(names = "--binary-port", defaultValue = "-1", paramLabel = "PORT",
@@ -205,6 +205,11 @@ public final class GatewayOptions extends ClientOptions {
 
     int drainMs() {
         return drainSeconds * 1_000;
+    }
+
+    /** The longest time from SIGTERM to the end of the drain. */
+    public long drainDurationMsMax() {
+        return Drain.durationMsMax(drainMs());
     }
 
     int eventLoops() {

@@ -114,6 +114,7 @@ import io.bourse.persistence.query.StoredOrders;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates the parts that serve requests, and gives each what it uses. {@link Gateway} opens and closes threads and ports. */
@@ -246,6 +247,10 @@ public final class Wiring {
     void onDrain() {
         status.onDrain();
         feed.onDrain();
+    }
+
+    Optional<String> whyNotReady() {
+        return status.whyNotReady();
     }
 
     FixServer fixServer() {

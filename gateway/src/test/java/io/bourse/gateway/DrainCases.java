@@ -28,7 +28,6 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.ConnectException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(120)
 abstract class DrainCases {
     private static final int DRAIN_SECONDS = 3;
-    /** For drains that must end without waiting for their time. It is longer than a test waits. */
+    /** For what must happen without waiting for the time of the drain. It is longer than a test waits. */
     private static final int LONG_DRAIN_SECONDS = 100;
     private static final int PATIENCE_SECONDS = 30;
     private static final long PACE_NS = 100_000;
@@ -90,10 +89,32 @@ abstract class DrainCases {
     }
 
     @Test
-    void shouldNotWaitWithoutClients() throws Exception {
-        launch(LONG_DRAIN_SECONDS);
+    void shouldWaitForTheLoadBalancerAlsoIfItWasIdle() throws Exception {
+        launch(1);
+        final long beginNs = System.nanoTime();
         awaitEnd(drain());
+        assertTrue(secondsSince(beginNs) >= 1);
         assertThrows(ConnectException.class, () -> new RawClient(gateway.port()));
+    }
+
+    @Test
+    void shouldSpareALoadBalancerNewConnectionsWhenThePortCloses() throws Exception {
+        launch(DRAIN_SECONDS);
+        final CompletableFuture<Void> drained = drain();
+        Thread.sleep(TimeUnit.SECONDS.toMillis(1));
+        int servedCount = 0;
+        // A new connection may serve a request or two before it is told of the drain.
+        while (servedCount < 5) {
+            try (RawClient balancer = new RawClient(gateway.port())) {
+                servedCount = 1;
+                while (!isLast(balancer.send(TIME_REQUEST + "\r\n").response())) {
+                    servedCount++;
+                    LockSupport.parkNanos(100 * PACE_NS);
+                }
+            }
+        }
+        assertThrows(ConnectException.class, () -> new RawClient(gateway.port()));
+        awaitEnd(drained);
     }
 
     @Test
@@ -124,7 +145,7 @@ abstract class DrainCases {
 
     @Test
     void shouldMoveTheJavaClientWithoutARefusalOrACancel() throws Exception {
-        launch(LONG_DRAIN_SECONDS);
+        launch(DRAIN_SECONDS);
         try (PolledClient maker = new PolledClient(user, gateway.binaryPort(), other.binaryPort())) {
             maker.awaitAnswers();
             maker.client.resetProtection().quoteSetId(1).windowNs(1_000_000_000).maxFills(100);
@@ -195,12 +216,9 @@ abstract class DrainCases {
     void shouldDrainAtTheFirstSigtermAndStopAtTheSecond() throws Exception {
         final int httpPort = FreePorts.tcp();
         final int binaryPort = FreePorts.tcp();
-        final List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(),
-            "@../jvm.options", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-            Gateway.class.getName()));
-        command.addAll(List.of(exchange.gatewayOptions("--gateway-id", "2", "--principal-key-file", exchange.keyFile("gw-2"),
-            "--http-port", "" + httpPort, "--binary-port", "" + binaryPort, "--drain-seconds", "" + LONG_DRAIN_SECONDS)));
-        final Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start();
+        final Process process = exchange.gatewayProcess("--gateway-id", "2", "--principal-key-file", exchange.keyFile("gw-2"),
+            "--http-port", "" + httpPort, "--binary-port", "" + binaryPort, "--drain-seconds", "" + LONG_DRAIN_SECONDS)
+            .redirectOutput(Redirect.DISCARD).start();
         try {
             TestExchange.await(() -> isReady(httpPort));
             try (BinaryClient client = new BinaryClient(binaryPort).logOn(user, 1, 0)) {
@@ -227,8 +245,8 @@ abstract class DrainCases {
             drained = drain();
             client.await("MoveRequest");
         }
-        awaitEnd(drained);
-        assertEquals(List.of(), openOrders());
+        TestExchange.await(() -> openOrders().isEmpty());
+        assertFalse(drained.isDone());
     }
 
     @Test

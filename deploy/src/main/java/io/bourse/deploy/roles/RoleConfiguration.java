@@ -80,7 +80,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
             .set("TCP port of the binary protocol", "--binary-port", settings.binaryPort(number))
             .set("TCP port of FIX 4.4", "--fix-port", settings.fixPort(number))
             .set("TCP port of the operator's page", "--operator-port", settings.operatorPort(number))
-            .set("gateways that the operator's page shows", "--gateway-urls", String.join(",", settings.httpUrls()))
+            .set("all gateways", "--gateway-urls", String.join(",", settings.httpUrls()))
             .set("demo: unsigned requests may name a demo user; signed: never", "--identity",
                 settings.identity().name().toLowerCase(Locale.ROOT))
             .set("withdrawals are settled at once, without an operator", "--auto-settle", settings.identity() == Identity.DEMO)

@@ -10,14 +10,11 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.gateway.GatewayOptions;
+import io.bourse.gateway.OtherGateways;
 import io.bourse.node.ClusterNode;
 import io.bourse.node.NodeOptions;
 import io.bourse.tools.load.MixedLoad.Flow;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -34,9 +31,6 @@ import java.util.stream.IntStream;
 public record StartingRole(ClusterEndpoints cluster, List<Flow> flows, BooleanSupplier isCovered) {
     /** A member gets the same commands from all protocols, and this one takes the least processor time. */
     private static final List<Flow> MEMBER_FLOWS = List.of(Flow.BINARY_ORDERS, Flow.BINARY_MAKERS);
-    private static final int CONNECT_TIMEOUT_MS = 500;
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
 
     /** A role of an installation; empty if it has no order path. */
     public static Optional<StartingRole> ofInstallation(final HostRole role, final String[] arguments) {
@@ -65,11 +59,8 @@ public record StartingRole(ClusterEndpoints cluster, List<Flow> flows, BooleanSu
         return new StartingRole(options.endpoints(), MEMBER_FLOWS, options.isStoppedCleanly() ? hasMajority : () -> false);
     }
 
-    /** The URLs include that of this gateway, whose port is still closed. A proxy may accept connections for a sole gateway. */
     static StartingRole gateway(final GatewayOptions options) {
-        final List<URI> urls = options.gatewayUrls();
-        return new StartingRole(options.endpoints(), List.of(Flow.values()),
-            () -> urls.size() > 1 && urls.stream().anyMatch(StartingRole::isListening));
+        return new StartingRole(options.endpoints(), List.of(Flow.values()), () -> OtherGateways.isAnyListening(options));
     }
 
     private static boolean runsIn(final DataFolder folder, final String member) {
@@ -83,17 +74,6 @@ public record StartingRole(ClusterEndpoints cluster, List<Flow> flows, BooleanSu
             return members.state(member).filter(state -> state.logPosition() >= 0).isPresent();
         } catch (final StartupException refusedKey) {
             // The member reports that itself when it starts.
-            return false;
-        }
-    }
-
-    private static boolean isListening(final URI url) {
-        final int defaultPort = "https".equals(url.getScheme()) ? HTTPS_PORT : HTTP_PORT;
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(url.getHost(), url.getPort() < 0 ? defaultPort : url.getPort()),
-                CONNECT_TIMEOUT_MS);
-            return true;
-        } catch (final IOException closed) {
             return false;
         }
     }

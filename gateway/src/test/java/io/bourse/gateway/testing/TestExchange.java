@@ -263,6 +263,13 @@ public final class TestExchange implements AutoCloseable {
             with(List.of(options), "--gateway-id", Integer.toString(id), "--principal-key-file", keyFile("gw-" + id)))));
     }
 
+    /** Prepares the process of another gateway, with options of name and value. */
+    public ProcessBuilder gatewayProcess(final String... options) {
+        return new ProcessBuilder(with(List.of(ProcessHandle.current().info().command().orElseThrow(), "@../jvm.options",
+            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Gateway.class.getName()),
+            gatewayOptions(options))).redirectErrorStream(true);
+    }
+
     /** Starts another gateway with TLS at its binary port, and waits until it is healthy. */
     public Gateway tlsGateway(final int id, final Path certificate, final Path key) throws Exception {
         final String[] options =

@@ -57,7 +57,7 @@ final class GatewayProcess {
         return !host.isKilled() && !isStopping;
     }
 
-    /** Starts its process, which listens a moment later. */
+    /** Starts its process, which listens a moment later, or beside another gateway when it is ready. */
     void start() {
         final Host process = new Host(exchange.scheduler, "gateway-" + id);
         final Freshness freshness = new Freshness();
@@ -65,7 +65,8 @@ final class GatewayProcess {
         transport = new Transport(exchange.log, process, Principal.GATEWAY.named(id));
         gateway = null;
         isStopping = false;
-        final Backends backends = new Backends(transport, () -> NettyPort.eventLoops(process, exchange.network), freshness,
+        final Backends backends = new Backends(transport, () -> NettyPort.eventLoops(process, exchange.network),
+            () -> exchange.gateways.stream().anyMatch(GatewayProcess::isListening), freshness,
             exchange.markets.reader(process, freshness::isFresh), exchange.orders, null, null, null, Map.of());
         process.threads().start(() -> gateway = Gateway.launch(options, backends));
     }

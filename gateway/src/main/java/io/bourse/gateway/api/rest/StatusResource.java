@@ -94,15 +94,22 @@ public final class StatusResource {
     }
 
     /** Orders need only the cluster, the master key and the definitions of the markets. Reads nothing, so it never waits. */
-    private Ready ready(final HttpCall call) {
+    public Optional<String> whyNotReady() {
         if (isDraining) {
-            throw ServerCode.NOT_READY.error(DRAINING);
+            return Optional.of(DRAINING);
         }
-        if (!cluster.isConnected() || !registry.isKnownToBeOpen() || !catalogue.isRead()) {
-            throw ServerCode.NOT_READY.error("This gateway cannot take orders; /api/v1/health says why.");
+        if (!cluster.isConnected()) {
+            return Optional.of("This gateway has no connection to a leader of the cluster.");
         }
-        users.masterKeyProblem().ifPresent(problem -> {
-            throw ServerCode.NOT_READY.error(problem);
+        if (!registry.isKnownToBeOpen() || !catalogue.isRead()) {
+            return Optional.of("This gateway has not read the users and the markets yet.");
+        }
+        return users.masterKeyProblem();
+    }
+
+    private Ready ready(final HttpCall call) {
+        whyNotReady().ifPresent(reason -> {
+            throw ServerCode.NOT_READY.error(reason);
         });
         return new Ready("ok");
     }

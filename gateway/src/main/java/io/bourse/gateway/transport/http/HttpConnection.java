@@ -43,7 +43,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private boolean isLast;
     private boolean isContinueExpected;
     private boolean isUpgraded;
-    private boolean isDraining;
+    /** Null unless the gateway drains. */
+    private DrainStep drainStep;
 
     HttpConnection(final Router router, final RequestDeadlines deadlines, final WebSocketUpgrade upgrade) {
         this.router = router;
@@ -71,15 +72,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /**
      * A draining gateway ends a connection with a response, which the client cannot miss. Closing an idle one could cross a
-     * request, so that happens only to connections that have sent nothing during the whole drain.
+     * request, so that happens only to connections that have sent nothing since the port has closed.
      */
     @Override
     public void userEventTriggered(final ChannelHandlerContext ctx, final Object event) {
-        isDraining |= event instanceof DrainStep;
+        if (event instanceof final DrainStep step) {
+            drainStep = step;
+        }
         if (event instanceof DrainStep.SendAway) {
             isLast |= !exchanges.isEmpty();
             ctx.executor().schedule(this::closeIfUnused, HttpLimits.LAST_REQUEST_MS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    private boolean isEndedByDrain() {
+        return drainStep instanceof final DrainStep.Leave leave ? !leave.keepsConnections() : drainStep != null;
     }
 
     private void closeIfUnused() {
@@ -178,7 +185,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         boolean written = false;
         while (!exchanges.isEmpty() && exchanges.peek().answer != null) {
             final Exchange exchange = exchanges.poll();
-            isLast |= isDraining && exchanges.isEmpty();
+            isLast |= isEndedByDrain() && exchanges.isEmpty();
             final boolean isClosing = isLast && exchanges.isEmpty();
             final ChannelFuture future = context.write(response(exchange, isClosing));
             written = true;

@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,8 +35,6 @@ public final class Router {
     /** The routes that load balancers and monitors poll. */
     public static final String HEALTH = "/api/v1/health";
     public static final String READY = "/api/v1/ready";
-    private static final Set<String> CHECKS = Set.of(HEALTH, READY);
-    private static final long NEVER = Long.MIN_VALUE;
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final String JSON = "application/json";
     /** Later times, such as those in microseconds by mistake, do not fit into a number of nanoseconds. */
@@ -51,8 +48,6 @@ public final class Router {
     private final Workers workers;
     private final RateLimits limits;
     private final Function<RawRequest, CompletableFuture<HttpAnswer>> compatibleApi;
-    /** When the last request arrived that was not one of the checks. */
-    private volatile long usedNs = NEVER;
 
     /**
      * @param routes        all of them
@@ -77,19 +72,11 @@ public final class Router {
         this.origins = origins;
     }
 
-    /** Whether a request has arrived within this time, apart from health checks. */
-    public boolean wasUsed(final long withinMs) {
-        return usedNs != NEVER && System.nanoTime() - usedNs < TimeUnit.MILLISECONDS.toNanos(withinMs);
-    }
-
     /** Answers a request within a deadline. The future never completes exceptionally. */
     CompletableFuture<HttpAnswer> answer(final RawRequest request) {
         final long startNs = System.nanoTime();
         final Map<String, Route> candidates = new HashMap<>();
         try {
-            if (!CHECKS.contains(request.path())) {
-                usedNs = startNs;
-            }
             final CompletableFuture<HttpAnswer> compatible = compatibleApi.apply(request);
             if (compatible != null) {
                 return compatible.thenApply(answer -> origins.allow(request, answer));

@@ -20,6 +20,16 @@ public sealed interface DrainStep {
      * @param moveMs  see {@link SendAway}
      */
     record Leave(long untilNs, int moveMs) implements DrainStep {
+        private static final int KEEPING_MS_MAX = 1_000;
+
+        /**
+         * Whether connections stay open, as they do shortly before the port closes. A balancer that still sends then, such as
+         * nginx, would otherwise connect anew for each request, and the system resets a connection that arrives at that instant.
+         */
+        public boolean keepsConnections() {
+            return remainingMs() < Math.min(KEEPING_MS_MAX, moveMs / 2);
+        }
+
         /** The time until the gateway begins to send its clients away. */
         public int remainingMs() {
             return (int) TimeUnit.NANOSECONDS.toMillis(Math.max(0, untilNs - System.nanoTime()));

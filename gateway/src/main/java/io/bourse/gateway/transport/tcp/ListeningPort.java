@@ -10,7 +10,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 
 /** A TCP port that clients connect to. */
 public final class ListeningPort implements AutoCloseable {
@@ -50,13 +52,21 @@ public final class ListeningPort implements AutoCloseable {
             .bind(address)
             .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new PortInUseException("cannot listen at " + address.getHostString() + ":" + address.getPort() + " (" +
-                bound.cause().getMessage() + "): end the process that uses the port, or choose another with " + option,
-                bound.cause());
+            throw new PortInUseException(address, option, bound.cause());
         }
         channel = bound.channel();
         Gauge.builder("bourse.gateway.connections", open, OpenConnections::count).tag("port", option.replaceAll("^--|-port$", ""))
             .description("Open client connections").register(Metrics.globalRegistry);
+    }
+
+    /** Throws {@link PortInUseException} if a port could not listen at the address. It accepts no connection itself. */
+    public static void requireFree(final InetSocketAddress address, final String option) {
+        try (Socket socket = new Socket()) {
+            socket.setReuseAddress(true);
+            socket.bind(address);
+        } catch (final IOException inUse) {
+            throw new PortInUseException(address, option, inUse);
+        }
     }
 
     /** The number of open connections. They outlast {@link #close}. */
@@ -83,8 +93,9 @@ public final class ListeningPort implements AutoCloseable {
     public static final class PortInUseException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        private PortInUseException(final String message, final Throwable cause) {
-            super(message, cause);
+        private PortInUseException(final InetSocketAddress address, final String option, final Throwable cause) {
+            super("cannot listen at " + address.getHostString() + ":" + address.getPort() + " (" + cause.getMessage() +
+                "): end the process that uses the port, or choose another with " + option, cause);
         }
     }
 }

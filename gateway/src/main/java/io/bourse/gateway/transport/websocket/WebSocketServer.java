@@ -90,11 +90,6 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
         }, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** Whether a WebSocket is open. */
-    public boolean hasSessions() {
-        return !sessions.isEmpty();
-    }
-
     @Override
     public boolean isUpgrade(final RawRequest request) {
         final String path = path(request);

@@ -1,10 +1,10 @@
 package io.bourse.gateway.transport.http;
 
+import io.bourse.gateway.testing.Programs;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.transport.tcp.EventLoops;
 import io.bourse.testing.FreePorts;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,12 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -63,12 +61,7 @@ class SmugglingTest {
 
     @Test
     void shouldAgreeWithNginxWhereARequestEnds(@TempDir final Path folder) throws Exception {
-        final Optional<Path> program = Stream.of((System.getenv("PATH") + ":/usr/sbin").split(":"))
-            .map(directory -> Path.of(directory, "nginx")).filter(Files::isExecutable).findFirst();
-        if (program.isEmpty()) {
-            System.err.println("SKIPPED: request smuggling is not tested, because nginx is not installed");
-            Assumptions.abort("nginx is not installed");
-        }
+        final String program = Programs.require("nginx", "request smuggling");
         final Origins origins = new Origins(Set.of(), false);
         final Router router = new Router(List.of(), Map.of(), null, origins, request -> {
             executed.add(request);
@@ -79,8 +72,8 @@ class SmugglingTest {
             origins, new HttpProtocolTest.NoUpgrade(), 1_000, Proxies.NONE, null)) {
             final int port = FreePorts.tcp();
             Files.writeString(folder.resolve("nginx.conf"), CONFIGURATION.formatted(server.port(), port));
-            final Process nginx = new ProcessBuilder(
-                program.get().toString(), "-p", folder.toString(), "-c", "nginx.conf", "-e", "errors").start();
+            final Process nginx =
+                new ProcessBuilder(program, "-p", folder.toString(), "-c", "nginx.conf", "-e", "errors").start();
             try {
                 TestExchange.await(() -> Files.exists(folder.resolve("pid")));
                 for (final String line : List.of("POST /outer HTTP/1.1", "GET /outer HTTP/1.1", "POST /outer HTTP/1.0")) {
