@@ -27,7 +27,7 @@ mkdir -p "$tree/lib" "$tree/docs"
   --generate-cds-archive --output "$tree/runtime" > "$OUT/jlink.log" 2>&1 || { cat "$OUT/jlink.log" >&2; exit 1; }
 cp "$jar" "$ROOT"/deploy/target/lib/*.jar "$tree/lib"
 cp "$ROOT"/{bourse,jvm.options,LICENSE,CHANGELOG.md,SECURITY.md,ARCHITECTURE.md,CONTRIBUTING.md,CONVENTIONS.md} "$tree"
-cp -r "$HERE"/{README.md,licences,monitoring,containers,chart,haproxy.cfg} "$tree"
+cp -r "$HERE"/{README.md,licences,monitoring,containers,chart,haproxy.cfg,nginx.conf} "$tree"
 "$tree/runtime/bin/java" -cp "$tree/lib/*" io.bourse.deploy.release.Notices \
   "$ROOT/deploy/target/bom.json" "$HERE/components.json" "$ROOT/deploy/target/spdx/licenses" "$tree"
 cp -r "$ROOT"/docs/* "$tree/docs"
@@ -37,6 +37,8 @@ for role in persistence market-data; do
   mkdir "$tree/systemd/bourse@$role.service.d"
   cp "$HERE/consumer-priority.conf" "$tree/systemd/bourse@$role.service.d"
 done
+mkdir "$tree/systemd/bourse@gateway.service.d"
+cp "$HERE/gateway-drain.conf" "$tree/systemd/bourse@gateway.service.d"
 # The startup cache needs the jars in a fixed order, which lib/* does not have.
 (cd "$tree" && printf 'Class-Path: \n' && printf '  %s\n' lib/*.jar) > "$OUT/manifest.log"
 "$JDK/bin/jar" --create --file "$tree/bourse.jar" --manifest "$OUT/manifest.log"

@@ -21,6 +21,8 @@ resources:
   gateway: {requests: {cpu: '1', memory: 2560Mi}, limits: {memory: 2560Mi}}
   consumer: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 2Gi}}
   backup: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 5Gi}}
+# Members need three nodes. For a trial, this lets them share fewer, and the failure of one node then stops the exchange.
+allowMajorityOnOneNode: false
 nodeSelector: {}
 tolerations: []
 backup:

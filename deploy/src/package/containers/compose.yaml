@@ -59,6 +59,8 @@ services:
     command: [run, gateway, --config, /etc/bourse/hosts/gateway/bourse.conf]
     volumes: ['configuration:/etc/bourse:ro']
     ports: ['127.0.0.1:8080:8080']
+    # It covers the highest value of drain-seconds.
+    stop_grace_period: 270s
 
   postgres:
     image: postgres:18

@@ -58,12 +58,24 @@ spec:
       annotations: {bourse/configuration: {{ ($.Files.Glob (printf "hosts/%s-*.%s/**" $name $name)).AsSecrets | sha256sum | quote }}}
     spec:
       {{- include "bourse.pod" $context | nindent 6 }}
-      # A gateway drains for at most twice its drain-seconds, and 24 seconds more.
+      {{- if eq $kind "gateway" }}
+      {{- /* Without the option here, the secret may set it to any value up to 120. */}}
+      {{- $drainSeconds := dig "drain-seconds" 120 ($.Values.options | default dict) | int }}
+      # A gateway needs no preStop, because it serves for drain-seconds after SIGTERM. It ends within twice that and 30 seconds.
+      terminationGracePeriodSeconds: {{ add 30 (mul 2 $drainSeconds) }}
+      {{- else }}
       terminationGracePeriodSeconds: 60
+      {{- end }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: {{ eq $kind "member" | ternary "DoNotSchedule" "ScheduleAnyway" }}
+          {{- if and (eq $kind "member") (not $.Values.allowMajorityOnOneNode) }}
+          # An even spread over three nodes or more leaves a majority when one of them fails.
+          minDomains: 3
+          whenUnsatisfiable: DoNotSchedule
+          {{- else }}
+          whenUnsatisfiable: ScheduleAnyway
+          {{- end }}
           labelSelector: {matchLabels: {{ toJson $labels }}}
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone

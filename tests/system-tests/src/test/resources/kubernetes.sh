@@ -71,7 +71,7 @@ cat > values.yaml <<'TEXT'
 trustedProxies: [10.244.0.0/16, 10.245.0.0/16]
 binaryPort: 9080
 fixPort: 9090
-options: {log-history: 16777216}
+options: {log-history: 16777216, drain-seconds: 40}
 imagePullSecrets: [{name: registry}]
 nodeSelector: {disk: ssd}
 tolerations: [{key: exchange, operator: Exists}]
@@ -84,6 +84,8 @@ start_pods > pods.log 2>&1 &
 await has poddisruptionbudgets '.items[*].status.currentHealthy' '2 2 3'
 has service/bourse '.spec.ports[*].port' '80 9080 9090'
 has cronjobs '.items[*].spec.jobTemplate.spec.template.spec.containers[0].args[0]' '--to verify'
+has statefulset/bourse-gateway .spec.template.spec.terminationGracePeriodSeconds 110
+has statefulset/bourse-member '.spec.template.spec.topologySpreadConstraints[?(@.whenUnsatisfiable=="DoNotSchedule")].minDomains' 3
 configure gateway bourse-gateway-1
 test "$(stat -c %a pod/etc/secrets/gw-2-key)" = 600
 test "$(grep -cxE 'trusted-proxies = 10.244.0.0/16,10.245.0.0/16|fix-port = 9090|log-history = 16777216' pod/etc/bourse.conf)" = 3
