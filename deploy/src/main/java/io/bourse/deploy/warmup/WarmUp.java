@@ -57,10 +57,20 @@ public final class WarmUp {
      * @throws IllegalArgumentException if the mode is unknown
      */
     public static void before(final StartingRole role) {
-        final BooleanSupplier isWanted = WarmUpMode.ofThisProcess().condition(role.isCovered());
-        if (isWanted.getAsBoolean()) {
-            new WarmUp(role, isWanted).run();
+        before(role, SpareTime::isEnough);
+    }
+
+    static void before(final StartingRole role, final BooleanSupplier hasSpareTime) {
+        final WarmUpMode mode = WarmUpMode.ofThisProcess();
+        final BooleanSupplier isWanted = mode.condition(role.isCovered());
+        if (!isWanted.getAsBoolean()) {
+            return;
         }
+        if (mode == WarmUpMode.AUTO && !hasSpareTime.getAsBoolean()) {
+            LOG.info("the role starts without a warm-up, because the machine cannot spare half a core for it");
+            return;
+        }
+        new WarmUp(role, isWanted).run();
     }
 
     private void run() {

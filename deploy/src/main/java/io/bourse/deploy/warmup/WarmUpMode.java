@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
  * at all to roles that share a process.
  */
 enum WarmUpMode {
-    /** As long as other processes do the work of this one. */
+    /** As long as other processes do the work of this one, unless the machine is too busy. */
     AUTO,
     /** At every start. */
     ALWAYS,

@@ -43,6 +43,8 @@ final class WarmUpTest {
     private static final String TEMPORARY = "java.io.tmpdir";
     private static final String MODE = "bourse.warm-up";
     private static final String HOST = "127.0.0.1";
+    /** So many that even the compilers and the measuring thread together get less than half a core. */
+    private static final int RIVALS_PER_CORE = 12;
 
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final Level formerLevel = root.getLevel();
@@ -121,6 +123,22 @@ final class WarmUpTest {
     }
 
     @Test
+    void shouldNotBeginOnABusyMachine() throws IOException {
+        final List<Process> rivals = new ArrayList<>();
+        try {
+            for (int i = 0; i < RIVALS_PER_CORE * Runtime.getRuntime().availableProcessors(); i++) {
+                rivals.add(new ProcessBuilder("sh", "-c", "ulimit -t 5; while :; do :; done").start());
+            }
+            WarmUp.before(new StartingRole(realCluster, List.of(Flow.values()), () -> true));
+        } finally {
+            rivals.forEach(Process::destroyForcibly);
+        }
+
+        assertEquals(List.of("INFO the role starts without a warm-up, because the machine cannot spare half a core for it"),
+            lines());
+    }
+
+    @Test
     void shouldNeedNoOtherProcessIfAlwaysWanted() {
         System.setProperty(MODE, "always");
 
@@ -151,7 +169,7 @@ final class WarmUpTest {
     }
 
     private void warmUp(final BooleanSupplier isCovered) {
-        WarmUp.before(new StartingRole(realCluster, List.of(Flow.values()), isCovered));
+        WarmUp.before(new StartingRole(realCluster, List.of(Flow.values()), isCovered), () -> true);
     }
 
     private List<String> lines() {
