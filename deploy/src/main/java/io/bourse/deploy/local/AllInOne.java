@@ -133,7 +133,8 @@ public final class AllInOne implements AutoCloseable {
     private void awaitServing() {
         final Supplier<HealthCheck.Health> health = () -> HealthCheck.of(settings.httpUrl());
         final Readiness readiness = new Readiness();
-        if (!StartWait.await(() -> isReady(health.get(), readiness), health, SERVING_TIMEOUT_MS, progress::step)) {
+        final StartWait wait = new StartWait(SERVING_TIMEOUT_MS, progress::step).watchingConsumers(health);
+        if (!wait.until(() -> isReady(health.get(), readiness))) {
             throw new StartupException("the gateway is not ready after " + progress.elapsedMs() / 1000 + " s; status: "
                 + health.get().text() + "; see " + settings.folder().log());
         }

@@ -18,6 +18,7 @@ import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.deploy.servers.Servers;
+import io.bourse.gateway.GatewayOptions;
 
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -35,8 +36,6 @@ public final class LocalCluster {
     private static final long SERVERS_TIMEOUT_MS = 90_000;
     private static final long READY_TIMEOUT_MS = 180_000;
     private static final long STOP_TIMEOUT_MS = 15_000;
-    /** Longer than the drain of a gateway with its default options. */
-    private static final long DRAIN_TIMEOUT_MS = 60_000;
     private static final long START_TIMEOUT_MS = 15_000;
 
     private final DataFolder folder;
@@ -68,15 +67,16 @@ public final class LocalCluster {
         missing.addAll(others);
         missing.forEach(role -> awaitStart(role(role.name())));
         final Readiness readiness = new Readiness();
-        final boolean isReady = StartWait.await(() -> isReady(settings, readiness) || firstFailed().isPresent(),
-            () -> HealthCheck.of(settings.httpUrl()), READY_TIMEOUT_MS, progress::step);
+        final boolean isReady = new StartWait(READY_TIMEOUT_MS, progress::step)
+            .watchingConsumers(() -> HealthCheck.ofAny(settings.httpUrls()))
+            .until(() -> isReady(settings, readiness) || firstFailed().isPresent());
         firstFailed().ifPresent(dead -> {
             throw new StartupException(dead.name() + " ended; last output: " + LogTail.of(dead.logFile(), 5)
                 + " (full log: " + dead.logFile() + ")");
         });
         if (!isReady) {
             throw new StartupException("not ready after " + progress.elapsedMs() / 1000 + " s; the gateway says: "
-                + HealthCheck.of(settings.httpUrl()).text() + "; see " + folder.log());
+                + HealthCheck.ofAny(settings.httpUrls()).text() + "; see " + folder.log());
         }
         role(INFRA).endRestart();
         for (int number = 1; number <= settings.gateways(); number++) {
@@ -147,7 +147,8 @@ public final class LocalCluster {
     public void stopOne(final String name) {
         final boolean drains = name.startsWith(RoleConfiguration.GATEWAY) && Settings.ofRunningCluster(folder).gateways() > 1;
         if (drains) {
-            stop(role(name), running -> Processes.end(running, "TERM", DRAIN_TIMEOUT_MS));
+            final long drainMs = GatewayOptions.parse("@" + folder.conf().resolve(name + ".conf")).drainDurationMsMax();
+            stop(role(name), running -> Processes.end(running, "TERM", drainMs + STOP_TIMEOUT_MS));
         } else {
             stop(role(name));
         }

@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Client of the gateway's health endpoint. */
@@ -53,6 +54,12 @@ public final class HealthCheck {
         } catch (final IOException e) {
             return new Health(0, e.toString());
         }
+    }
+
+    /** The response of the first gateway that gives one, because a gateway that is not ready may keep its port closed. */
+    public static Health ofAny(final List<String> httpUrls) {
+        return httpUrls.stream().map(HealthCheck::of).filter(health -> health.status() != 0).findFirst()
+            .orElseGet(() -> of(httpUrls.getFirst()));
     }
 
     private static String text(final InputStream body) throws IOException {

@@ -2,9 +2,14 @@ package io.bourse.deploy.process;
 
 import io.bourse.deploy.process.HealthCheck.Health;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,16 +21,55 @@ class StartWaitTest {
 
     @Test
     void shouldWaitBeyondTheTimeoutWhileAConsumerAdvances() {
-        assertTrue(StartWait.await(() -> sequence == 50, () -> persistence("stale", ++sequence), 0, lines::add));
+        assertTrue(watching(() -> persistence("stale", ++sequence)).until(() -> sequence == 50));
 
         assertEquals("persistence is catching up: event 50 of 1,000", lines.getLast());
     }
 
     @Test
     void shouldGiveUpWithoutProgress() {
-        assertFalse(StartWait.await(() -> false, () -> persistence("stale", 7), 0, lines::add));
-        assertFalse(StartWait.await(() -> false, () -> persistence("fresh", ++sequence), 0, lines::add));
-        assertFalse(StartWait.await(() -> false, () -> new Health(0, "Connection refused"), 0, lines::add));
+        assertFalse(watching(() -> persistence("stale", 7)).until(() -> false));
+        assertFalse(watching(() -> persistence("fresh", ++sequence)).until(() -> false));
+        assertFalse(watching(() -> new Health(0, "Connection refused")).until(() -> false));
+    }
+
+    @Test
+    void shouldWaitBeyondTheTimeoutWhileAMemberReplaysItsLog() {
+        assertTrue(new StartWait(0, lines::add).watchingLog("member-1", () -> ++sequence).until(() -> sequence == 50));
+        assertFalse(new StartWait(0, lines::add).watchingLog("member-1", () -> sequence).until(() -> false));
+
+        assertEquals("member-1 is catching up: log position 50", lines.getLast());
+    }
+
+    @Test
+    @Timeout(120)
+    void shouldCountAProcessAsStartingOnlyWhileItWorks() throws IOException {
+        final Process idle = new ProcessBuilder("sleep", "120").start();
+        final Process working = new ProcessBuilder("sh", "-c", "ulimit -t 20; while :; do :; done").start();
+        try {
+            final int checksWithoutProgress = checksUntilItGivesUp(idle);
+            assertEquals(List.of(), lines);
+
+            assertTrue(Processes.await(() -> working.info().totalCpuDuration().orElseThrow().toSeconds() > 0, 100_000));
+            assertTrue(checksUntilItGivesUp(working) > checksWithoutProgress);
+            assertEquals("persistence is still starting", lines.getLast());
+        } finally {
+            idle.destroyForcibly();
+            working.destroyForcibly();
+        }
+    }
+
+    private int checksUntilItGivesUp(final Process process) {
+        final AtomicInteger checks = new AtomicInteger();
+        assertFalse(new StartWait(0, lines::add).watchingProcess("persistence", () -> {
+            checks.incrementAndGet();
+            return Optional.of(process.toHandle());
+        }).until(() -> false));
+        return checks.get();
+    }
+
+    private StartWait watching(final Supplier<Health> health) {
+        return new StartWait(0, lines::add).watchingConsumers(health);
     }
 
     private static Health persistence(final String status, final long eventSequence) {

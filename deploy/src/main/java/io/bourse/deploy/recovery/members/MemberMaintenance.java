@@ -20,11 +20,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Restarts the processes of a cluster on this machine, one at a time, so that the exchange stays available. */
 final class MemberMaintenance {
+    /** The longest time without progress. */
     private static final long ACTIVE_TIMEOUT_MS = 120_000;
+    /** The time for the supervisor to start a member that has ended. */
+    private static final long ABSENT_TIMEOUT_MS = 30_000;
 
     private final DataFolder folder;
     private final Settings settings;
@@ -64,37 +71,60 @@ final class MemberMaintenance {
         awaitActive(member);
     }
 
-    /** Restarts every member, followers first. Each restart waits until all other members are active. */
-    void restartAll() {
+    /**
+     * Restarts every member, followers first. Each restart waits until all other members are active.
+     *
+     * @param isEverything whether the event consumers, the gateways, PostgreSQL and Redis follow, with the program version of
+     *                     this process. After each of them it waits until all gateways serve requests again.
+     */
+    void restartAll(final boolean isEverything) {
         for (final RoleProcess role : RoleProcess.restarting(folder)) {
             progress.step("finishing the interrupted restart of " + role.name());
             restart(role.name());
         }
-        final List<Integer> waiting = new ArrayList<>(IntStream.range(0, settings.members()).boxed().toList());
-        requireActive(waiting, "restarting another member would stop the exchange");
+        final List<Integer> members = new ArrayList<>(IntStream.range(0, settings.members()).boxed().toList());
+        final List<String> others = new ArrayList<>(isEverything ? otherRoles() : List.of());
+        requireActive(members, "restarting another member would stop the exchange");
+        try {
+            restartMembers(members);
+            restartOthers(others);
+        } catch (final StartupException failure) {
+            final List<String> left = Stream.concat(members.stream().map(MemberMaintenance::name), others.stream())
+                .map(name -> LocalCluster.INFRA.equals(name) ? "PostgreSQL, Redis" : name).toList();
+            throw left.isEmpty() ? failure : new StartupException(failure.getMessage() + ". These have not been restarted: "
+                + String.join(", ", left) + ". Repeat the command when the cause is removed", failure);
+        }
+    }
+
+    private List<String> otherRoles() {
+        return Stream.concat(RoleProcess.requested(folder).stream().map(RoleProcess::name)
+            .filter(name -> !name.startsWith("member-"))
+            .sorted(Comparator.comparing((String name) -> name.startsWith(RoleConfiguration.GATEWAY))
+                .thenComparing(Comparator.naturalOrder())), Stream.of(LocalCluster.INFRA)).toList();
+    }
+
+    /** Removes each member from the list when its restart begins. */
+    private void restartMembers(final List<Integer> waiting) {
         while (!waiting.isEmpty()) {
             final Optional<Integer> leader = cluster.leader();
             final int next = waiting.stream().filter(member -> leader.filter(member::equals).isEmpty()).findFirst()
                 .orElse(waiting.getFirst());
+            waiting.remove((Integer) next);
             restart(name(next));
             awaitActive(next);
-            waiting.remove((Integer) next);
         }
         progress.step("all members run anew");
     }
 
-    /**
-     * Restarts all processes other than the members with the program version of this process: event consumers, gateways,
-     * PostgreSQL and Redis. After each restart it waits until all gateways serve requests again.
-     */
-    void restartOthers() {
-        RoleProcess.requested(folder).stream().map(RoleProcess::name).filter(name -> !name.startsWith("member-"))
-            .sorted(Comparator.comparing((String name) -> name.startsWith(RoleConfiguration.GATEWAY)).thenComparing(
-                Comparator.naturalOrder())).forEach(name -> {
-                    restart(name);
-                    awaitGateways();
-                });
-        restart(LocalCluster.INFRA);
+    /** Removes each role from the list when its restart begins. */
+    private void restartOthers(final List<String> waiting) {
+        while (!waiting.isEmpty()) {
+            final String name = waiting.removeFirst();
+            restart(name);
+            if (!LocalCluster.INFRA.equals(name)) {
+                awaitGateways(cluster.role(name));
+            }
+        }
     }
 
     private void restart(final String name) {
@@ -107,21 +137,38 @@ final class MemberMaintenance {
         }
     }
 
-    private void awaitGateways() {
+    private void awaitGateways(final RoleProcess restarted) {
         final Readiness readiness = new Readiness();
-        final boolean areServing = StartWait.await(() -> readiness.isReachedAt(settings.httpUrls()),
-            () -> HealthCheck.of(settings.httpUrl()), ACTIVE_TIMEOUT_MS, progress::step);
-        if (!areServing) {
-            throw new StartupException("not every gateway serves after " + ACTIVE_TIMEOUT_MS / 1000 + " s; the first one says: "
-                + HealthCheck.of(settings.httpUrl()).text() + "; see ./bourse status --data " + folder.root());
+        final StartWait wait = waitFor(restarted).watchingConsumers(() -> HealthCheck.ofAny(settings.httpUrls()));
+        if (!wait.until(() -> hasStarted(restarted, readiness.isReachedAt(settings.httpUrls())))) {
+            final String responses = settings.httpUrls().stream().map(url -> url + " says " + HealthCheck.of(url).text())
+                .collect(Collectors.joining("; "));
+            throw new StartupException("not every gateway serves, and " + withoutProgress(restarted) + "; " + responses);
         }
+    }
+
+    private StartWait waitFor(final RoleProcess role) {
+        return new StartWait(ACTIVE_TIMEOUT_MS, progress::step).watchingProcess(role.name(), role::process);
+    }
+
+    /** Ends the wait for a role that cannot start. */
+    private static boolean hasStarted(final RoleProcess role, final boolean isServing) {
+        role.end().filter(end -> !isServing && end.hasFailed()).ifPresent(end -> {
+            throw new StartupException(end.text() + " (full log: " + role.logFile() + ")");
+        });
+        return isServing;
+    }
+
+    private static String withoutProgress(final RoleProcess role) {
+        return role.name() + " has made no progress for " + ACTIVE_TIMEOUT_MS / 1000 + " s; see " + role.logFile();
     }
 
     private void requireActive(final List<Integer> members, final String why) {
         for (final int member : members) {
             // A member that runs may still be warming up.
-            final boolean isRunning = cluster.role(name(member)).process().isPresent();
-            if (!Processes.await(() -> isActive(member), isRunning ? ACTIVE_TIMEOUT_MS : ACTIVE_TIMEOUT_MS / 4)) {
+            final RoleProcess role = cluster.role(name(member));
+            final BooleanSupplier isActive = () -> isActive(member);
+            if (!(role.process().isPresent() ? waitFor(role).until(isActive) : Processes.await(isActive, ABSENT_TIMEOUT_MS))) {
                 throw new StartupException(name(member) + " does not take part in the cluster, and " + why
                     + "; ./bourse cluster start " + member + " --data " + folder.root() + " starts it");
             }
@@ -132,12 +179,11 @@ final class MemberMaintenance {
         // Use the highest position of all members: if the stopped member was the leader, there may be no leader now.
         final long wanted = IntStream.range(0, settings.members()).filter(other -> other != member).boxed()
             .map(this::counters).flatMap(Optional::stream).mapToLong(MemberCounters::commitPosition).max().orElse(0);
-        final boolean isBack = Processes.await(
-            () -> isActive(member) && counters(member).filter(it -> it.commitPosition() >= wanted).isPresent(),
-            ACTIVE_TIMEOUT_MS);
-        if (!isBack) {
-            throw new StartupException(name(member) + " does not take part after " + ACTIVE_TIMEOUT_MS / 1000 + " s; see "
-                + cluster.role(name(member)).logFile());
+        final RoleProcess role = cluster.role(name(member));
+        final LongSupplier position = () -> counters(member).map(MemberCounters::commitPosition).orElse(-1L);
+        if (!waitFor(role).watchingLog(role.name(), position)
+            .until(() -> hasStarted(role, isActive(member) && position.getAsLong() >= wanted))) {
+            throw new StartupException("the cluster lacks a member, and " + withoutProgress(role));
         }
         progress.step(name(member) + " takes part, log position " + wanted + " reached");
     }

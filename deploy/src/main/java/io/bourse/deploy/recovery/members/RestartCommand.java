@@ -43,10 +43,7 @@ public final class RestartCommand implements Callable<Integer> {
             return 0;
         }
         final MemberMaintenance care = new MemberMaintenance(target.folder(), new Progress(System.out));
-        Optional.ofNullable(member).ifPresentOrElse(care::restart, care::restartAll);
-        if (isEverything) {
-            care.restartOthers();
-        }
+        Optional.ofNullable(member).ifPresentOrElse(care::restart, () -> care.restartAll(isEverything));
         return 0;
     }
 }
