@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Keeps makers and takers trading at both gateways of an exchange, and lets events happen to it. */
@@ -27,6 +28,9 @@ final class FailoverRun implements AutoCloseable {
     static final int RATE = 2 * GATEWAYS * QUOTES_PER_SECOND + TAKERS * TAKES_PER_SECOND;
     /** An event includes this time after its end, in which its effects may still arrive. */
     private static final long AFTERMATH_MS = 3_000;
+    /** A client has caught up if its newest response is for a request this recent. A taker's requests are 100 ms apart. */
+    private static final long LAG_NS_MAX = TimeUnit.MILLISECONDS.toNanos(150);
+    private static final long NOTED_WAIT_MS = 1_000;
 
     private final List<SteadyClient> clients = new ArrayList<>();
     private final Timeline timeline = new Timeline(System.nanoTime());
@@ -73,7 +77,7 @@ final class FailoverRun implements AutoCloseable {
     Sample measure(final FailoverEvent event) throws InterruptedException {
         exchange.awaitSettled();
         Thread.sleep(warmUpMs);
-        awaitResponses();
+        awaitCatchUp();
         final RoleProcess leader = exchange.leader();
         final long termId = exchange.leadershipTermId();
         final long cancelledCount = cancelledQuoteCount();
@@ -134,6 +138,17 @@ final class FailoverRun implements AutoCloseable {
         final long nowNs = System.nanoTime();
         MeasuredExchange.await(
             "the requests have their responses", () -> clients.stream().allMatch(client -> client.hasResponseAfter(nowNs)));
+    }
+
+    /** A client that is behind its schedule would add its own queue to the time of the event. */
+    private void awaitCatchUp() {
+        final long beginNs = System.nanoTime();
+        MeasuredExchange.await("the clients have caught up",
+            () -> clients.stream().allMatch(client -> client.hasResponseAfter(System.nanoTime() - LAG_NS_MAX)));
+        final long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs);
+        if (waitedMs >= NOTED_WAIT_MS) {
+            progress.step(String.format(Locale.ROOT, "the clients have needed %,d ms more to catch up", waitedMs));
+        }
     }
 
     private long cancelledQuoteCount() {
