@@ -39,6 +39,7 @@ final class ErrorPage {
         new GatewayError(AccessCode.BAD_TIMESTAMP, "The timestamp is malformed or too far from the server's time."),
         new GatewayError(RequestCode.FIELD_TOO_LONG, "The field … is longer than … characters."),
         new GatewayError(TradingCode.OVERFLOW, "The exchange cannot hold more of this asset."),
+        new GatewayError(ServerCode.NOT_READY, "This gateway cannot take orders yet, or is about to stop."),
         new GatewayError(ServerCode.UNHEALTHY, "The cluster or a store is unavailable or behind."),
         new GatewayError(ServerCode.WRONG_EXCHANGE_KIND, "The gateway was started as a demo, but the exchange is real."),
         new GatewayError(TradingCode.UNKNOWN_SYMBOL, "There is no such market."),
