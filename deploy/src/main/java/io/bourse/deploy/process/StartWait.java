@@ -48,7 +48,7 @@ public final class StartWait {
     public StartWait watchingProcess(final String name, final Supplier<Optional<ProcessHandle>> process) {
         checks.add(() -> process.get().map(ProcessHandle::info).filter(StartWait::isYoung)
             .flatMap(ProcessHandle.Info::totalCpuDuration).map(Duration::toSeconds)
-            .ifPresent(seconds -> note("time of " + name, seconds, name + " is still starting")));
+            .ifPresent(seconds -> note("time of " + name, seconds, name + " has used " + seconds + " s of processor time")));
         return this;
     }
 

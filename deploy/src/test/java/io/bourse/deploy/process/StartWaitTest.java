@@ -52,7 +52,7 @@ class StartWaitTest {
 
             assertTrue(Processes.await(() -> working.info().totalCpuDuration().orElseThrow().toSeconds() > 0, 100_000));
             assertTrue(checksUntilItGivesUp(working) > checksWithoutProgress);
-            assertEquals("persistence is still starting", lines.getLast());
+            assertTrue(lines.getLast().matches("persistence has used \\d+ s of processor time"), lines.toString());
         } finally {
             idle.destroyForcibly();
             working.destroyForcibly();

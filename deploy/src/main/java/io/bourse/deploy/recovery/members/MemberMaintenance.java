@@ -11,6 +11,7 @@ import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.Readiness;
+import io.bourse.deploy.process.RoleExit;
 import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleConfiguration;
@@ -118,11 +119,13 @@ final class MemberMaintenance {
 
     /** Removes each role from the list when its restart begins. */
     private void restartOthers(final List<String> waiting) {
+        final List<RoleProcess> restarted = new ArrayList<>();
         while (!waiting.isEmpty()) {
             final String name = waiting.removeFirst();
             restart(name);
             if (!LocalCluster.INFRA.equals(name)) {
-                awaitGateways(cluster.role(name));
+                restarted.add(cluster.role(name));
+                awaitGateways(restarted);
             }
         }
     }
@@ -137,30 +140,30 @@ final class MemberMaintenance {
         }
     }
 
-    private void awaitGateways(final RoleProcess restarted) {
+    /** A consumer is missed only when there are new events, so the wait may be for any role that has been restarted. */
+    private void awaitGateways(final List<RoleProcess> restarted) {
         final Readiness readiness = new Readiness();
         final StartWait wait = waitFor(restarted).watchingConsumers(() -> HealthCheck.ofAny(settings.httpUrls()));
         if (!wait.until(() -> hasStarted(restarted, readiness.isReachedAt(settings.httpUrls())))) {
             final String responses = settings.httpUrls().stream().map(url -> url + " says " + HealthCheck.of(url).text())
                 .collect(Collectors.joining("; "));
-            throw new StartupException("not every gateway serves, and " + withoutProgress(restarted) + "; " + responses);
+            throw new StartupException("not every gateway serves, and no role has made progress for " + ACTIVE_TIMEOUT_MS / 1000
+                + " s; " + responses + "; see " + folder.log());
         }
     }
 
-    private StartWait waitFor(final RoleProcess role) {
-        return new StartWait(ACTIVE_TIMEOUT_MS, progress::step).watchingProcess(role.name(), role::process);
+    private StartWait waitFor(final List<RoleProcess> roles) {
+        final StartWait wait = new StartWait(ACTIVE_TIMEOUT_MS, progress::step);
+        roles.forEach(role -> wait.watchingProcess(role.name(), role::process));
+        return wait;
     }
 
-    /** Ends the wait for a role that cannot start. */
-    private static boolean hasStarted(final RoleProcess role, final boolean isServing) {
-        role.end().filter(end -> !isServing && end.hasFailed()).ifPresent(end -> {
+    /** Returns {@code isServing}, unless one of the roles has ended for good. */
+    private static boolean hasStarted(final List<RoleProcess> roles, final boolean isServing) {
+        roles.forEach(role -> role.end().filter(RoleExit::hasFailed).ifPresent(end -> {
             throw new StartupException(end.text() + " (full log: " + role.logFile() + ")");
-        });
+        }));
         return isServing;
-    }
-
-    private static String withoutProgress(final RoleProcess role) {
-        return role.name() + " has made no progress for " + ACTIVE_TIMEOUT_MS / 1000 + " s; see " + role.logFile();
     }
 
     private void requireActive(final List<Integer> members, final String why) {
@@ -168,7 +171,8 @@ final class MemberMaintenance {
             // A member that runs may still be warming up.
             final RoleProcess role = cluster.role(name(member));
             final BooleanSupplier isActive = () -> isActive(member);
-            if (!(role.process().isPresent() ? waitFor(role).until(isActive) : Processes.await(isActive, ABSENT_TIMEOUT_MS))) {
+            final boolean isRunning = role.process().isPresent();
+            if (!(isRunning ? waitFor(List.of(role)).until(isActive) : Processes.await(isActive, ABSENT_TIMEOUT_MS))) {
                 throw new StartupException(name(member) + " does not take part in the cluster, and " + why
                     + "; ./bourse cluster start " + member + " --data " + folder.root() + " starts it");
             }
@@ -181,9 +185,10 @@ final class MemberMaintenance {
             .map(this::counters).flatMap(Optional::stream).mapToLong(MemberCounters::commitPosition).max().orElse(0);
         final RoleProcess role = cluster.role(name(member));
         final LongSupplier position = () -> counters(member).map(MemberCounters::commitPosition).orElse(-1L);
-        if (!waitFor(role).watchingLog(role.name(), position)
-            .until(() -> hasStarted(role, isActive(member) && position.getAsLong() >= wanted))) {
-            throw new StartupException("the cluster lacks a member, and " + withoutProgress(role));
+        if (!waitFor(List.of(role)).watchingLog(role.name(), position)
+            .until(() -> hasStarted(List.of(role), isActive(member) && position.getAsLong() >= wanted))) {
+            throw new StartupException(role.name() + " does not take part, and has made no progress for "
+                + ACTIVE_TIMEOUT_MS / 1000 + " s; see " + role.logFile());
         }
         progress.step(name(member) + " takes part, log position " + wanted + " reached");
     }
