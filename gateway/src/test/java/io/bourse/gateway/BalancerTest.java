@@ -1,6 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
+import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.testing.Programs;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
@@ -17,11 +18,14 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -30,12 +34,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two gateways at their default settings restart in turn, behind nginx and HAProxy with the files of the package. */
-@Tag("slow")
+@Tag("protocols")
 @Timeout(300)
 class BalancerTest {
     private static final Path PACKAGE = Path.of("../deploy/src/package");
     private static final int CUSTOMERS_PER_BALANCER = 4;
     private static final long PACE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Longer than the fail_timeout of nginx. */
+    private static final Duration SLOW_START = Duration.ofSeconds(8);
     private static final String NGINX = """
         daemon off; master_process off; pid pid; events { }
         http {
@@ -96,10 +102,10 @@ class BalancerTest {
         firstDrain.join();
         restart(0);
         gateways[1].drain();
-        restart(1);
+        restartSlowly(1);
         stopCustomers();
 
-        assertEquals(List.of(), List.copyOf(failures), Files.readString(folder.resolve("nginx.log")));
+        assertEquals(List.of(), List.copyOf(failures));
         for (final Customer customer : customers) {
             assertEquals(0, customer.user.get("/api/v1/orders").ok().json().size());
         }
@@ -112,8 +118,29 @@ class BalancerTest {
         awaitTrading();
     }
 
+    /** An outdated key file keeps the gateway from being ready until nginx has tried it again. */
+    private void restartSlowly(final int index) throws Exception {
+        gateways[index].close();
+        final Path key = folder.resolve("master-key");
+        Users.createMasterKey(key);
+        final FutureTask<Path> correction = new FutureTask<>(() -> {
+            Thread.sleep(SLOW_START);
+            final Path right = Files.copy(Path.of(exchange.option("--master-key-file")), folder.resolve("right-key"));
+            return Files.move(right, key, StandardCopyOption.ATOMIC_MOVE);
+        });
+        Thread.ofVirtual().start(correction);
+        launch(index, key.toString());
+        correction.get();
+        awaitTrading();
+    }
+
     private void launch(final int index) throws Exception {
+        launch(index, exchange.option("--master-key-file"));
+    }
+
+    private void launch(final int index, final String masterKeyFile) throws Exception {
         gateways[index] = exchange.launchGateway(2 + index, "--http-port", "" + ports[index], "--trusted-proxies", "127.0.0.1",
+            "--master-key-file", masterKeyFile,
             "--gateway-urls", "http://127.0.0.1:" + ports[0] + ",http://127.0.0.1:" + ports[1]);
         TestExchange.await(() -> isReady(ports[index]));
     }

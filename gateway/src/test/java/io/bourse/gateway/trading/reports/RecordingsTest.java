@@ -77,7 +77,7 @@ class RecordingsTest {
 
     /** An attempt that was abandoned in time has not failed, so the test needs no clock. */
     @Test
-    @Tag("slow")
+    @Tag("protocols")
     void shouldNotLetTheFeedWaitForTheTimeoutOfAStoppedFollower(@TempDir final Path folder) throws Exception {
         final PrincipalKey key = startMembers(folder).principal("gw-1");
         try (AeronConnection aeron = AeronConnection.connect(null, endpoints); ClusterAgent agent = agent(aeron, key);
