@@ -71,7 +71,8 @@ install_system_tools() {
 install_stage_tools() { # a stage; what its tests would build for themselves is built first, so that it uses none of their time
   install_gate_tools
   case "$1" in
-    fuzzing | simulation | members | elections | protocols) ;;
+    fuzzing | simulation | members | elections) ;;
+    protocols) install_debian haproxy ;;
     stores) install_stores ;;
     tools)
       install_debian prometheus
