@@ -3,7 +3,6 @@ package io.bourse.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,8 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * committed. The exchange is then brought back by the commands in docs/operate/members.md.
  */
 @Timeout(600)
-@Tag("slow")
-@Order(ExchangeProcess.MANY_PROCESSES)
+@Tag("conflicts")
 final class ConflictSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Pattern STEPS = Pattern.compile("(?s)## Conflicting histories.*?```sh\n(.*?)```");

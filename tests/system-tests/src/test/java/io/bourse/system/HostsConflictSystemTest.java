@@ -4,7 +4,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,9 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Follows the runbook "Conflicting histories" on three hosts. */
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
-@Tag("slow")
-@Tag("alone")
-@ResourceLock(Hosts.MACHINE)
+@Tag("conflicts")
 final class HostsConflictSystemTest {
     private static final String CONFIGURED = "\nconfigure_hosts\n";
     /** The pauses in which the folders are copied must cause no election. */
