@@ -114,7 +114,7 @@ final class AeronAssumptionsTest {
 
     @Test
     void shouldSendHeartbeatsAtOnceWhenTheClockOfItsDriverAdvances() {
-        startAmongPeers(module -> module.electionStatusIntervalNs(NEVER_NS / 100_000_000));
+        startAmongPeers(module -> module.electionStatusIntervalNs(TimeUnit.SECONDS.toNanos(1)));
         final CountersReader counters = member.module.aeron().countersReader();
         member.once(_ -> {
             for (int i = 0; i < CYCLES; i++) {

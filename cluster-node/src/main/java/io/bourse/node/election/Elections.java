@@ -14,8 +14,6 @@ import java.util.stream.Stream;
  * purpose. Aeron reads these settings at every step. A wrong or missing report can only delay a ballot or make it fail.
  */
 final class Elections {
-    /** How often a member repeats its log position while it looks for a majority. */
-    private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /** The election timeouts for which a member lets the others go first if it resigns or leaves. */
     private static final int LEAVING_TIMEOUTS = 3;
     /** The same if most members run an earlier release, and would stop under it. */
@@ -52,8 +50,6 @@ final class Elections {
         isOpen = false;
         hasAnnouncedLog = false;
         leaderWaitNs = leaderTimeoutNs;
-        // Not at the start, where Aeron would look up a missing host with each status.
-        module.electionStatusIntervalNs(STATUS_INTERVAL_NS);
         module.electionTimeoutNs(electionTimeoutNs).leaderHeartbeatTimeoutNs(leaderTimeoutNs);
         // The first step of the next election comes before this class hears of it.
         module.appointedLeaderId(ABSTAIN);
