@@ -40,6 +40,8 @@ final class LogLines {
         // Members whose logs end at different positions, such as after a power loss. A member that requests the log again
         // has left its previous catchup.
         new Expected("followerLogAwait|followerCatchupAwait|log replication has not progressed"),
+        // The same timeout, if the copy was complete but a slow host had not ended it yet. The member tries again.
+        new Expected("log replication failed to stop", MEMBER_AWAY),
         new Expected("failed to join (catchup|live) log|no connection established for replayChannel=.*replayStreamId=100,",
             MEMBER_AWAY),
         // The leader cannot report such a replay to a member that has given up waiting for it.
@@ -106,8 +108,8 @@ final class LogLines {
         // Messages of a member between the loss of its disk and its end.
         new Expected("recording of events has stopped|event stream is gone|log recording stopped: eos=false|" +
             "response publication is closed|local archive is not connected|unexpected termination|" +
-            "service terminate: logPosition|a component of the member has stopped", FaultKind.POWER_LOSS, FaultKind.DISK_FULL,
-            FaultKind.DISK_ERROR),
+            "service terminate: logPosition|a component of the member has stopped|rules of an election cannot be enforced",
+            FaultKind.POWER_LOSS, FaultKind.DISK_FULL, FaultKind.DISK_ERROR),
         new Expected("was not written: its writer has ended with exit code 137", FaultKind.KILL_IN_SNAPSHOT),
         // A member cannot tell these deaths from a lack of memory.
         new Expected("it has died twice while its snapshot writer ran", MEMBER_AWAY),
