@@ -13,7 +13,10 @@ public abstract class SessionCommands {
     private final WebSocketSession session;
     private final ArrayDeque<String> waiting = new ArrayDeque<>();
     private boolean isBusy;
+    /** While the waiting messages are taken up. A response that cannot be sent closes the connection in the middle of that. */
+    private boolean isResuming;
     private boolean isClosed;
+    private boolean hasEnded;
 
     /** Executes the messages of this connection. */
     protected SessionCommands(final WebSocketSession session) {
@@ -53,7 +56,8 @@ public abstract class SessionCommands {
     }
 
     private void endIfIdle() {
-        if (isClosed && !isBusy) {
+        if (isClosed && !isBusy && !isResuming && !hasEnded) {
+            hasEnded = true;
             onEnd();
         }
     }
@@ -63,7 +67,7 @@ public abstract class SessionCommands {
             waiting.add(text);
             // Messages that were already read are kept, at most those of a socket buffer. No more are read from the client.
             readMoreIf(waiting.size() < WebSocketLimits.MESSAGES_WAITING_MAX);
-        } else {
+        } else if (!hasEnded) {
             execute(text);
         }
     }
@@ -73,12 +77,17 @@ public abstract class SessionCommands {
         isBusy = true;
         future.whenCompleteAsync((found, failure) -> {
             isBusy = false;
-            action.accept(found, failure);
-            while (!isBusy && !waiting.isEmpty()) {
-                execute(waiting.poll());
+            isResuming = true;
+            try {
+                action.accept(found, failure);
+                while (!isBusy && !waiting.isEmpty()) {
+                    execute(waiting.poll());
+                }
+                readMoreIf(waiting.size() < WebSocketLimits.MESSAGES_WAITING_MAX);
+            } finally {
+                isResuming = false;
+                endIfIdle();
             }
-            readMoreIf(waiting.size() < WebSocketLimits.MESSAGES_WAITING_MAX);
-            endIfIdle();
         }, session.channel().eventLoop());
     }
 
