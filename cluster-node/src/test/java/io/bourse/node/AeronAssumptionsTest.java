@@ -73,7 +73,9 @@ final class AeronAssumptionsTest {
             return isCandidate;
         });
 
-        peers.vote(FIRST, peers.await(VoteRequest.class).termId(), EMPTY);
+        final long termId = member.module.nodeStateFile().candidateTerm().candidateTermId();
+        peers.await(new VoteRequest(termId));
+        peers.vote(FIRST, termId, EMPTY);
         assertStaysIn(ElectionState.CANDIDATE_BALLOT);
         member.once(module -> module.electionTimeoutNs(0));
         member.repeat("the victory", module -> state(module).name().startsWith("LEADER"));
