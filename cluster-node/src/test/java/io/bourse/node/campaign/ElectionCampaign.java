@@ -1,7 +1,10 @@
 package io.bourse.node.campaign;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.bourse.client.cluster.MemberProcesses;
 import org.agrona.IoUtil;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -60,6 +62,8 @@ public final class ElectionCampaign implements Callable<Integer> {
     private int ownRestartCount;
 
     public static void main(final String[] args) {
+        // The trader's client would report every election.
+        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.ERROR);
         System.exit(new CommandLine(new ElectionCampaign()).setCaseInsensitiveEnumValuesAllowed(true).execute(args));
     }
 
@@ -118,7 +122,7 @@ public final class ElectionCampaign implements Callable<Integer> {
     }
 
     private void play(final ProbedCluster cluster, final Episode episode, final int memberCount) {
-        System.out.printf("%s %d of %d elections, %d members: %s%n", LocalTime.now().truncatedTo(ChronoUnit.SECONDS),
+        System.out.printf("%tT %d of %d elections, %d members: %s%n", LocalTime.now(),
             electionCount + cluster.board.electionCount(), wantedCount, memberCount, episode);
         if (episode.sessionCount() > 0) {
             cluster.abandonSessions(episode.sessionCount());
