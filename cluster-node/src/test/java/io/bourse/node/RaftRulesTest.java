@@ -122,8 +122,7 @@ final class RaftRulesTest {
         peers.lead(term + 1, log, 0);
         peers.await(new Appended(term + 1, log.logEnd()));
         cluster.stop(0);
-        cluster.start(0);
-        peers.await(new Canvass(term + 1, log.logEnd()));
+        assertEquals(new Canvass(term + 1, log.logEnd()), startAgain());
 
         peers.requestVote(term + 2, new Canvass(term, middle));
 
@@ -189,16 +188,21 @@ final class RaftRulesTest {
         assertEquals(MemberExit.CONFLICT, assertInstanceOf(NodeException.class, member.awaitEnd()).exit());
         assertThrows(NodeException.class, () -> cluster.start(0));
         Files.delete(cluster.dataDir(0).resolve("refused"));
-        cluster.start(0);
-        peers.requestVote(term + 1, new Canvass(-1, 0));
-        peers.await(Vote.class);
-        assertEquals(log, peers.await(Canvass.class));
+        assertEquals(log, startAgain());
     }
 
     private void start() {
         member = cluster.start(0);
         log = peers.await(Canvass.class);
         term = log.logTermId() + 10;
+    }
+
+    /** Returns the log that the member reports. Its new process would miss messages on the streams of the old one. */
+    private Canvass startAgain() {
+        peers.close();
+        peers = new ScriptedPeers(cluster.connection.aeron(), cluster.endpoints);
+        cluster.start(0);
+        return peers.await(Canvass.class);
     }
 
     /** The member does not know that any of its log is committed. */

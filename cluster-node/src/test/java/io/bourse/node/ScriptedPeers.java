@@ -63,7 +63,7 @@ final class ScriptedPeers implements AutoCloseable {
 
     ScriptedPeers(final Aeron aeron, final ClusterEndpoints endpoints) {
         subscription = aeron.addSubscription(endpoints.consensusChannel(FIRST), STREAM_ID);
-        publication = aeron.addPublication(endpoints.consensusChannel(0), STREAM_ID);
+        publication = aeron.addExclusivePublication(endpoints.consensusChannel(0), STREAM_ID);
     }
 
     /** Skips messages up to the next one of this type. */
