@@ -48,6 +48,12 @@ class OracleTest {
         Figures.note("perpetuals against their oracle: " + seen);
     }
 
+    /** Two deficits exceed the fund only together, and the earlier account is reviewed before the later one's has grown. */
+    @Test
+    void shouldAgreeOnWhoWaitsForAReopening() {
+        run(192_099_904_302_916L, Defect.NONE);
+    }
+
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     @Tag("fuzzing")
