@@ -25,6 +25,7 @@ import io.bourse.media.MediaDriverSettings;
 import io.bourse.media.ShortSlices;
 import io.bourse.media.Waiter;
 import io.bourse.node.SecurityCounters.Refusal;
+import io.bourse.node.election.Counters;
 import io.bourse.node.election.Leadership;
 import io.bourse.node.memory.MemoryMonitor;
 import io.bourse.node.snapshot.BackgroundSnapshots;
@@ -50,6 +51,8 @@ final class MemberContexts implements AutoCloseable {
     static final int CLUSTER_ID = PrincipalKey.CLUSTER_ID;
 
     private static final int SESSIONS_MAX = 256;
+    /** The sessions beyond this number are reserved for gateways. */
+    private static final int SHARED_SESSIONS_MAX = 192;
     private static final int REPLAYS_MAX = 100;
     private static final int RECORDINGS_MAX = 100;
     /** Messages that the consensus module takes in a duty cycle. Each duty cycle costs several system calls. */
@@ -206,7 +209,8 @@ final class MemberContexts implements AutoCloseable {
             .agentRoleName(name + "-consensus")
             .clusterClock(new NanosecondClusterClock())
             .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
-            .authenticatorSupplier(() -> authenticator("ingress", Refusal.INGRESS_SESSION))
+            .authenticatorSupplier(() -> authenticator("ingress", Refusal.INGRESS_SESSION).onlyGatewaysWhile(
+                () -> sessionCount(aeron) > SHARED_SESSIONS_MAX))
             .authorisationServiceSupplier(() -> new ClusterPermissions(counting(Refusal.CLUSTER_REQUEST)))
             .maxConcurrentSessions(SESSIONS_MAX)
             .sessionTimeoutNs(SESSION_TIMEOUT_NS)
@@ -320,6 +324,11 @@ final class MemberContexts implements AutoCloseable {
 
     private PrincipalAuthenticator authenticator(final String door, final Refusal refusal) {
         return new PrincipalAuthenticator(name + " " + door, clusterKey, counting(refusal));
+    }
+
+    /** The leader has a counter for each session, also for one that is being opened. */
+    private static long sessionCount(final Aeron aeron) {
+        return Counters.ofType(aeron.countersReader(), AeronCounters.CLUSTER_SESSION_TYPE_ID).count();
     }
 
     private Runnable counting(final Refusal refusal) {

@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.function.BooleanSupplier;
 
 /**
  * Admits sessions that prove the name in their credentials, by answering a random challenge that is new for each session. The
@@ -29,6 +30,7 @@ final class PrincipalAuthenticator implements Authenticator {
     private final String door;
     private final ClusterKey clusterKey;
     private final Runnable onSuspicious;
+    private BooleanSupplier isFullExceptForGateways = () -> false;
     private long nextLogMs = Long.MIN_VALUE;
     private long unloggedCount;
 
@@ -40,6 +42,12 @@ final class PrincipalAuthenticator implements Authenticator {
         this.door = door;
         this.clusterKey = clusterKey;
         this.onSuspicious = onSuspicious;
+    }
+
+    /** Admits only gateways while the condition holds, so that no other program can keep them from reconnecting. */
+    PrincipalAuthenticator onlyGatewaysWhile(final BooleanSupplier condition) {
+        isFullExceptForGateways = condition;
+        return this;
     }
 
     @Override
@@ -60,6 +68,10 @@ final class PrincipalAuthenticator implements Authenticator {
         if (pending == null) {
             onSuspicious.run();
             reject(session, "its principal name is unknown, or too many authentications are pending", nowMs);
+            return;
+        }
+        if (Principal.kindOf(pending.encodedName) != Principal.GATEWAY && isFullExceptForGateways.getAsBoolean()) {
+            reject(session, "the remaining sessions are reserved for gateways, so " + pending.name + " must try later", nowMs);
             return;
         }
         if (pending.challenge == null) {

@@ -7,12 +7,12 @@ import org.agrona.concurrent.status.CountersReader;
 import java.util.stream.IntStream;
 
 /** Finds counters of a media driver. */
-final class Counters {
+public final class Counters {
     private Counters() {
     }
 
     /** The ids of the counters of a type. */
-    static IntStream ofType(final CountersReader counters, final int typeId) {
+    public static IntStream ofType(final CountersReader counters, final int typeId) {
         return IntStream.rangeClosed(0, counters.maxCounterId())
             .takeWhile(id -> counters.getCounterState(id) != CountersReader.RECORD_UNUSED)
             .filter(id -> counters.getCounterState(id) == CountersReader.RECORD_ALLOCATED)

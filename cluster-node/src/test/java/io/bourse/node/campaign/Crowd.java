@@ -2,6 +2,7 @@ package io.bourse.node.campaign;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.ClusterException;
+import io.aeron.security.AuthenticationException;
 import io.bourse.client.AeronConnection;
 import io.bourse.client.PrincipalCredentials;
 import io.bourse.client.cluster.MemberProcesses;
@@ -18,14 +19,16 @@ final class Crowd implements AutoCloseable {
 
     private final MemberProcesses members;
     private final AeronConnection connection;
+    private final String principal;
     private final int wantedCount;
     private final List<AeronCluster.AsyncConnect> attempts = new ArrayList<>();
     private final List<AeronCluster> sessions = new ArrayList<>();
     private boolean isRefused;
     private long keepAliveMs;
 
-    Crowd(final MemberProcesses members, final int wantedCount) {
+    Crowd(final MemberProcesses members, final String principal, final int wantedCount) {
         this.members = members;
+        this.principal = principal;
         this.wantedCount = wantedCount;
         connection = AeronConnection.connect(null, members.endpoints());
     }
@@ -40,7 +43,7 @@ final class Crowd implements AutoCloseable {
                 .isIngressExclusive(false)
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0|term-length=64k")
                 .egressStreamId(EgressStreams.newId())
-                .credentialsSupplier(new PrincipalCredentials(members.key("admin-1")))
+                .credentialsSupplier(new PrincipalCredentials(members.key(principal)))
                 .messageTimeoutNs(TimeUnit.SECONDS.toNanos(20))));
         }
         attempts.removeIf(this::hasEnded);
@@ -64,7 +67,7 @@ final class Crowd implements AutoCloseable {
         try {
             final AeronCluster session = attempt.poll();
             return session != null && sessions.add(session);
-        } catch (final ClusterException refusal) {
+        } catch (final ClusterException | AuthenticationException refusal) {
             isRefused = true;
             return true;
         }

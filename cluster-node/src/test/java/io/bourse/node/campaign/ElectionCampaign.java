@@ -125,7 +125,7 @@ public final class ElectionCampaign implements Callable<Integer> {
         System.out.printf("%tT %d of %d elections, %d members: %s%n", LocalTime.now(),
             electionCount + cluster.board.electionCount(), wantedCount, memberCount, episode);
         if (episode.sessionCount() > 0) {
-            cluster.abandonSessions(episode.sessionCount());
+            cluster.abandonSessions("admin-1", episode.sessionCount());
         }
         if (episode.hasSnapshot()) {
             cluster.snapshot();

@@ -68,10 +68,18 @@ final class HandoverUnderFaultsTest {
 
     @Test
     void shouldHandOverWithAsManySessionsAsTheClusterAllows() {
-        final int sessionCount = cluster.abandonSessions(300);
+        final int sessionCount = cluster.abandonSessions("gw-2", 300);
         assertTrue(sessionCount > 240 && sessionCount < 300, sessionCount + " sessions");
 
         assertOneElection(OptionalInt.empty());
+    }
+
+    @Test
+    void shouldLeaveRoomForGatewaysWhenOtherProgramsTakeAllSessions() {
+        final int sessionCount = cluster.abandonSessions("admin-1", 300);
+        assertTrue(sessionCount > 160 && sessionCount <= 192, sessionCount + " sessions");
+
+        assertEquals(20, cluster.abandonSessions("gw-2", 20));
     }
 
     private void assertOneElection(final OptionalInt successorId) {

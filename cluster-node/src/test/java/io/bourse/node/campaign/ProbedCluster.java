@@ -71,9 +71,9 @@ final class ProbedCluster implements AutoCloseable {
     }
 
     /** Leaves this many sessions behind, or as many as the cluster allows. Returns their number. */
-    int abandonSessions(final int count) {
+    int abandonSessions(final String principal, final int count) {
         final int leaderId = leaderId();
-        try (Crowd crowd = new Crowd(members, count)) {
+        try (Crowd crowd = new Crowd(members, principal, count)) {
             await("the sessions to open", () -> crowd.poll(leaderId));
             return crowd.sessionCount();
         }
