@@ -196,7 +196,7 @@ final class MemberContexts implements AutoCloseable {
             .archiveContext(archiveClient(CONSENSUS_RESPONSE_STREAM_ID).idleStrategy(driver.idleStrategy()))
             .clusterId(CLUSTER_ID)
             .clusterMemberId(options.memberId())
-            .appVersion(ApplicationVersion.ofLeader(members.firstEventFormat()))
+            .appVersion(ApplicationVersion.CURRENT)
             .clusterMembers(endpoints.clusterMembers())
             .clusterDir(folder.cluster())
             .ingressChannel("aeron:udp?term-length=64k")

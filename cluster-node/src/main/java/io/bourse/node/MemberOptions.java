@@ -2,7 +2,6 @@ package io.bourse.node;
 
 import io.bourse.config.Durability;
 import io.bourse.config.ProfileOption;
-import io.bourse.schema.EventFormat;
 import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.SnapshotSchedule;
 import picocli.CommandLine.Mixin;
@@ -69,13 +68,6 @@ public final class MemberOptions {
             + "1000000000. An account, a balance and an order are one record each (default: ${DEFAULT-VALUE}).")
     private long backgroundRecordCount;
 
-    @Option(
-        names = "--first-event-format", paramLabel = "packed|compact|expanded",
-        description = "The format in which a new exchange records events, the same on all members. Programs that read events " +
-            "with the libraries of 0.10.0 or 0.11.0 need compact, and earlier ones expanded. To change the format of an " +
-            "existing exchange, use cluster event-format (default: packed).")
-    private String firstEventFormat;
-
     @Mixin
     private HousekeepingOptions housekeeping = new HousekeepingOptions();
 
@@ -123,11 +115,6 @@ public final class MemberOptions {
         return new DeferredSnapshots(backgroundRecordCount);
     }
 
-    /** NULL_VAL for the newest format. */
-    EventFormat firstEventFormat() {
-        return EventFormats.parse("--first-event-format", firstEventFormat);
-    }
-
     /** Options for retention and disk space. */
     HousekeepingOptions housekeeping() {
         return housekeeping;
@@ -145,7 +132,6 @@ public final class MemberOptions {
      */
     public void validate() {
         durability();
-        firstEventFormat();
         requireRange("--leader-timeout", leaderTimeoutMs, 250, 10_000, " ms");
         if (electionTimeoutMs != null) {
             requireRange("--election-timeout", electionTimeoutMs, 50, 10_000, " ms");

@@ -2,10 +2,7 @@ package io.bourse.service;
 
 import io.bourse.config.Version;
 import io.bourse.engine.RuleLevel;
-import io.bourse.schema.EventFormat;
 import org.agrona.SemanticVersion;
-
-import java.util.List;
 
 /**
  * Version of the rules by which a member executes the log. The leader writes its version into the log with each term. A
@@ -24,28 +21,7 @@ public final class ApplicationVersion {
     private static final int FIRST_OF_0_11 = SemanticVersion.compose(0, 11, 0);
     private static final int FIRST_OF_0_12 = SemanticVersion.compose(0, 12, 0);
 
-    /** The two highest bits of the third number are an index into the first formats. */
-    private static final int FORMAT_SHIFT = 6;
-    private static final int FORMAT_BITS = 3 << FORMAT_SHIFT;
-    private static final List<EventFormat> FIRST_FORMATS =
-        List.of(EventFormat.NULL_VAL, EventFormat.EXPANDED, EventFormat.COMPACT, EventFormat.PACKED);
-
     private ApplicationVersion() {
-    }
-
-    /**
-     * The version that a leader writes into the log. It also names the event format of a new exchange, because the first term
-     * is the only entry that precedes every event.
-     *
-     * @param firstFormat NULL_VAL for the newest
-     */
-    public static int ofLeader(final EventFormat firstFormat) {
-        return CURRENT | FIRST_FORMATS.indexOf(firstFormat) << FORMAT_SHIFT;
-    }
-
-    /** The event format in which the leader of a version begins a new exchange; NULL_VAL for the newest. */
-    static EventFormat firstFormat(final int version) {
-        return FIRST_FORMATS.get((version & FORMAT_BITS) >> FORMAT_SHIFT);
     }
 
     /** The version of a text such as 0.9.0. */
@@ -96,6 +72,6 @@ public final class ApplicationVersion {
 
     /** Formats a version as text. */
     static String text(final int version) {
-        return SemanticVersion.toString(version & ~FORMAT_BITS);
+        return SemanticVersion.toString(version);
     }
 }

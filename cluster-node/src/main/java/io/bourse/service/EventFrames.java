@@ -62,32 +62,24 @@ final class EventFrames {
         chainHash = loadedChainHash;
     }
 
-    /** An exchange that began under earlier rules may have readers that know only the formats of those rules. */
+    /** The first entry of the log begins the stream. */
     void onLogEntry(final long timestampNs) {
         if (epoch == 0) {
             epoch = timestampNs;
-            format = newestFormat();
+            format = EarlierEventFormats.newest(engine.ruleLevel());
         }
     }
 
-    /** Begins a term of a leader, whose version sets the rules. */
+    /** Begins a term of a leader, whose version sets the rules. Every role that may run beside it reads packed events. */
     void onTerm(final long timestampNs, final int leaderVersion) {
         engine.raiseRuleLevel(ApplicationVersion.ruleLevel(leaderVersion));
-        final EventFormat firstFormat = ApplicationVersion.firstFormat(leaderVersion);
         final boolean isNew = epoch == 0;
         onLogEntry(timestampNs);
-        if (isNew && firstFormat != EventFormat.NULL_VAL) {
-            format = firstFormat;
+        if (!EarlierEventFormats.isChosenUnder(leaderVersion)) {
+            format = EventFormat.PACKED;
+        } else if (isNew) {
+            format = EarlierEventFormats.first(leaderVersion, engine.ruleLevel());
         }
-    }
-
-    /** The newest format that exists under the rules in force. */
-    EventFormat newestFormat() {
-        return switch (engine.ruleLevel()) {
-            case V0_8, V0_9 -> EventFormat.EXPANDED;
-            case V0_10, V0_11 -> EventFormat.COMPACT;
-            case V0_12 -> EventFormat.PACKED;
-        };
     }
 
     boolean hasDescriptions() {

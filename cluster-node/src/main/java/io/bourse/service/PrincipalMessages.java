@@ -148,6 +148,7 @@ final class PrincipalMessages {
         return true;
     }
 
+    /** Only the logs of releases before 0.13 have this message. */
     private boolean onSetEventFormat(final ClientSession session) {
         if (Principal.kindOf(session.encodedPrincipal()) != Principal.ADMIN) {
             return false;
@@ -155,15 +156,13 @@ final class PrincipalMessages {
         if (engine.ruleLevel().compareTo(RuleLevel.V0_10) < 0) {
             return false;
         }
-        final SetEventFormatDecoder request = new SetEventFormatDecoder().wrapAndApplyHeader(message, 0, messageHeader);
-        if (request.format() == EventFormat.SBE_UNKNOWN) {
+        final EventFormat wanted = new SetEventFormatDecoder().wrapAndApplyHeader(message, 0, messageHeader).format();
+        if (wanted == EventFormat.SBE_UNKNOWN) {
             return false;
         }
-        // A format that the rules do not have yet changes nothing, and the reply shows that.
-        if (request.format() != EventFormat.NULL_VAL && request.format().value() <= events.newestFormat().value()) {
-            events.format(request.format());
+        if (wanted != EventFormat.NULL_VAL && wanted.value() <= EarlierEventFormats.newest(engine.ruleLevel()).value()) {
+            events.format(wanted);
         }
-        replies.eventFormat(session, request.correlationId());
         return true;
     }
 }

@@ -15,7 +15,6 @@ import io.bourse.engine.QuoteSet;
 import io.bourse.schema.AssetTotalsReplyEncoder;
 import io.bourse.schema.BalancesReplyEncoder;
 import io.bourse.schema.EngineTimeEncoder;
-import io.bourse.schema.EventFormatReplyEncoder;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.ExchangeKindReplyEncoder;
 import io.bourse.schema.GatewayLogonReplyEncoder;
@@ -99,11 +98,6 @@ final class ReplyPublisher {
 
     void liveFeed(final ClientSession session) {
         egress.subscribe(session, stream.position());
-    }
-
-    void eventFormat(final ClientSession session, final long correlationId) {
-        egress.send(session, buffer, new EventFormatReplyEncoder().wrapAndApplyHeader(buffer, 0, messageHeader)
-            .correlationId(correlationId).format(events.format()).limit());
     }
 
     void sequence(

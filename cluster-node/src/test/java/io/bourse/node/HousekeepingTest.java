@@ -40,10 +40,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("members")
 class HousekeepingTest {
     private static final long MEGABYTE = 1024 * 1024;
-    /** Compact events fill a segment after far fewer commands than packed ones. */
     private static final String[] SMALL = {
         "--snapshot-log-length", "2", "--segment-length", "4", "--log-history", "0", "--event-history", "0",
-        "--housekeeping-interval", "1", "--first-event-format", "compact"};
+        "--housekeeping-interval", "1"};
     private static final int GARBAGE_LENGTH = 1_024;
 
     @TempDir

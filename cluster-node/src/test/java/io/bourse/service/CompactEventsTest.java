@@ -1,12 +1,12 @@
 package io.bourse.service;
 
-import io.bourse.config.Version;
+import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
 import io.bourse.engine.oracle.RandomCommands;
 import io.bourse.schema.CancelOrderEncoder;
+import io.bourse.schema.CompactPacketDecoder;
 import io.bourse.schema.EventFormat;
-import io.bourse.schema.EventFormatReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
@@ -14,6 +14,7 @@ import io.bourse.schema.OffBookFillDecoder;
 import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
+import io.bourse.schema.PackedPacketDecoder;
 import io.bourse.schema.SetEventFormatEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
@@ -27,6 +28,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.charset.StandardCharsets;
@@ -36,7 +38,6 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,33 +98,50 @@ class CompactEventsTest {
         assertEquals(PACKET_OVERHEAD + OrderRecordLayout.WITH_RESULT, bench.longestPacketLength);
     }
 
-    @Test
-    void shouldKeepTheFormatOfAnUpgradedExchangeUntilAnOperatorSwitches() {
-        assertEquals(EventFormat.PACKED, ask(new ServiceBench(EngineLimits.defaults()), "admin-1", EventFormat.NULL_VAL));
-        final ServiceBench upgraded = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_9);
-        assertNull(ask(upgraded, "admin-1", EventFormat.COMPACT), "members of 0.9.0 would drop it");
-        upgraded.engine.raiseRuleLevel(RuleLevel.V0_10);
-        assertNull(ask(upgraded, "gw-1", EventFormat.COMPACT));
-        assertEquals(EventFormat.EXPANDED, ask(upgraded, "admin-1", EventFormat.NULL_VAL));
-        assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.COMPACT));
-        upgraded.engine.raiseRuleLevel(RuleLevel.V0_11);
-        assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.PACKED), "members of 0.11.0 cannot write it");
-        upgraded.engine.raiseRuleLevel(RuleLevel.V0_12);
-        assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.NULL_VAL));
-        assertEquals(EventFormat.PACKED, ask(upgraded, "admin-1", EventFormat.PACKED));
+    @ParameterizedTest
+    @CsvSource({"0.8.0, EXPANDED", "0.9.0, EXPANDED", "0.10.0, COMPACT", "0.11.0, COMPACT", "0.12.0, PACKED",
+        "0.12.64, EXPANDED", "0.12.128, COMPACT", "0.12.192, PACKED"})
+    void shouldKeepTheFirstFormatOfAnEarlierReleaseUntilThisOneLeads(final String firstLeader, final EventFormat format) {
+        final EventFrames events = new EventFrames(new EventStream(null), new Egress(null));
+        events.engine(new Engine(EngineLimits.defaults(), new EventPublisher(events), RuleLevel.oldest()));
+
+        events.onTerm(1, ApplicationVersion.parse(firstLeader));
+        assertEquals(format, events.format());
+        events.onTerm(2, ApplicationVersion.parse("0.12.192"));
+        assertEquals(format, events.format(), "a later leader of an earlier release changes nothing");
+        events.onTerm(3, ApplicationVersion.CURRENT);
+        assertEquals(EventFormat.PACKED, events.format());
     }
 
-    @ParameterizedTest
-    @EnumSource(value = EventFormat.class, names = {"EXPANDED", "COMPACT", "PACKED"})
-    void shouldBeginANewExchangeInTheFormatOfItsFirstLeader(final EventFormat format) {
-        final EventFrames events = new EventFrames(new EventStream(null), new Egress(null));
-        events.engine(new RandomCommands(1, new EventPublisher(events)).engine());
+    @Test
+    void shouldReplayTheChoicesOfOperatorsAndThenSwitchWithinOneHashChain() {
+        final ServiceBench bench = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_9);
+        assertEquals(EventFormat.EXPANDED, choose(bench, "admin-1", EventFormat.COMPACT), "members of 0.9.0 dropped it");
+        bench.events.onTerm(2, ApplicationVersion.parse("0.11.0"));
+        assertEquals(EventFormat.EXPANDED, choose(bench, "gw-1", EventFormat.COMPACT));
+        assertEquals(EventFormat.EXPANDED, choose(bench, "admin-1", EventFormat.NULL_VAL));
+        assertEquals(EventFormat.EXPANDED, choose(bench, "admin-1", EventFormat.PACKED), "members of 0.11.0 lacked it");
+        assertEquals(EventFormat.COMPACT, choose(bench, "admin-1", EventFormat.COMPACT));
+        bench.events.onTerm(3, ApplicationVersion.parse("0.12.0"));
+        assertEquals(EventFormat.PACKED, choose(bench, "admin-1", EventFormat.PACKED));
+        assertEquals(EventFormat.COMPACT, choose(bench, "admin-1", EventFormat.COMPACT));
+        bench.principal = "gw-1".getBytes(StandardCharsets.US_ASCII);
+        final List<UnsafeBuffer> packets = new ArrayList<>();
+        bench.onPacket = packets::add;
+        final int hashBefore = bench.events.chainHash();
+        final long countBefore = bench.eventCount;
 
-        events.onTerm(1, ApplicationVersion.ofLeader(format));
-        assertEquals(format, events.format());
-        events.onTerm(2, ApplicationVersion.ofLeader(format == EventFormat.COMPACT ? EventFormat.PACKED : EventFormat.COMPACT));
-        assertEquals(format, events.format(), "a later leader changes nothing");
-        assertEquals(Version.TEXT, ApplicationVersion.text(ApplicationVersion.ofLeader(format)));
+        BenchMarket.define(bench, 1, 1, 1_000_000);
+        final int compactCount = packets.size();
+        bench.events.onTerm(4, ApplicationVersion.CURRENT);
+        final CancelOrderEncoder cancel = new CancelOrderEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader);
+        bench.header(cancel.header(), 1);
+        bench.deliver(cancel.orderId(1).limit());
+
+        assertEquals(compactCount + 1, packets.size());
+        assertEquals(CompactPacketDecoder.TEMPLATE_ID, EventFrame.templateId(packets.get(compactCount - 1), 0));
+        assertEquals(PackedPacketDecoder.TEMPLATE_ID, EventFrame.templateId(packets.getLast(), 0));
+        assertEquals(bench.eventCount - countBefore, frames(packets, hashBefore).size());
     }
 
     /** The expanded format has no description for an expiry. */
@@ -139,14 +157,12 @@ class CompactEventsTest {
         return Arrays.copyOf(event, MessageHeaderDecoder.ENCODED_LENGTH + blockLength);
     }
 
-    private static EventFormat ask(final ServiceBench service, final String sender, final EventFormat format) {
-        final EventFormat[] reply = {null};
-        service.principal = sender.getBytes(StandardCharsets.US_ASCII);
-        service.onAnswer =
-            it -> reply[0] = new EventFormatReplyDecoder().wrapAndApplyHeader(it, 0, new MessageHeaderDecoder()).format();
-        service.deliver(
-            new SetEventFormatEncoder().wrapAndApplyHeader(service.message, 0, service.messageHeader).format(format).limit());
-        return reply[0];
+    /** Delivers what the tool of an earlier release sent, and returns the format after it. */
+    private static EventFormat choose(final ServiceBench bench, final String sender, final EventFormat format) {
+        bench.principal = sender.getBytes(StandardCharsets.US_ASCII);
+        bench.deliver(
+            new SetEventFormatEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader).format(format).limit());
+        return bench.events.format();
     }
 
     /** Each log entry has ten commands. */
@@ -174,11 +190,15 @@ class CompactEventsTest {
         return packets;
     }
 
-    /** The events without their chain hashes, which must be unbroken. */
     private static List<byte[]> frames(final List<UnsafeBuffer> packets) {
+        return frames(packets, 0);
+    }
+
+    /** The events without their chain hashes, which must be unbroken. */
+    private static List<byte[]> frames(final List<UnsafeBuffer> packets, final int hashBefore) {
         final List<byte[]> frames = new ArrayList<>();
         final EventPacketReader reader = new EventPacketReader();
-        int hash = 0;
+        int hash = hashBefore;
         for (final UnsafeBuffer packet : packets) {
             assertTrue(reader.wrap(packet, 0, packet.capacity()));
             while (reader.next()) {

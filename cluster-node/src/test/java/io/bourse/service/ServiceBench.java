@@ -17,6 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -30,8 +31,11 @@ final class ServiceBench implements ClientSession {
     final UnsafeBuffer lastAnswer = new UnsafeBuffer(new byte[1024]);
     final CommandResultDecoder lastResult = new CommandResultDecoder();
     final Engine engine;
+    final EventFrames events;
     /** Null for none, so that nothing is allocated. */
     Consumer<DirectBuffer> onAnswer;
+    /** Receives a copy of each packet of events; null for none. */
+    Consumer<UnsafeBuffer> onPacket;
     long eventCount;
     int longestPacketLength;
     long timestampNs = 1_000;
@@ -53,6 +57,9 @@ final class ServiceBench implements ClientSession {
                 final DirectBuffer buffer, final int length, final int count, final long eventSequence, final long epoch,
                 final int chainHash) {
                 longestPacketLength = Math.max(longestPacketLength, length);
+                if (onPacket != null) {
+                    onPacket.accept(new UnsafeBuffer(Arrays.copyOf(buffer.byteArray(), length)));
+                }
                 packet.wrap(buffer, 0, length);
                 while (packet.next()) {
                     eventCount++;
@@ -61,7 +68,7 @@ final class ServiceBench implements ClientSession {
         };
         final Egress egress =
             new Egress(new AtomicCounter(new UnsafeBuffer(new byte[CountersReader.COUNTER_LENGTH]), 0));
-        final EventFrames events = new EventFrames(sink, egress);
+        events = new EventFrames(sink, egress);
         engine = new Engine(limits, new EventPublisher(events), level);
         events.engine(engine);
         events.onLogEntry(1);

@@ -14,7 +14,6 @@ enum FaultKind {
     EGRESS_LOST(true),
     /** The live feed of a gateway has gaps, and the recordings that fill them reach it late. Replies overtake the events. */
     EVENTS_DELAYED(true),
-    EVENT_FORMAT_SWITCHED(false),
     SNAPSHOT(false),
     /** Members die, with or without their power, while they write a snapshot in the background. */
     SNAPSHOT_INTERRUPTED(true),

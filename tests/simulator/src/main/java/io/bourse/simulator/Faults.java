@@ -1,7 +1,6 @@
 package io.bourse.simulator;
 
 import io.bourse.gateway.business.users.MasterKeyRotation;
-import io.bourse.schema.EventFormat;
 import io.bourse.schema.InstrumentState;
 import io.bourse.simulator.client.FixClient;
 import io.bourse.simulator.client.Market;
@@ -24,7 +23,6 @@ import java.util.stream.Collectors;
 
 /** Injects faults. Each ends by itself after a random time, and any number of them may overlap. */
 final class Faults {
-    private static final List<EventFormat> EVENT_FORMATS = List.of(EventFormat.PACKED, EventFormat.COMPACT, EventFormat.EXPANDED);
     private static final long DURATION_MS_MAX = 25_000;
     private static final int CUT_AFTER_BYTES_MAX = 300;
     /** Less than the 5 s by which the timestamp of a signed request may be off. */
@@ -95,8 +93,6 @@ final class Faults {
             case EGRESS_LOST -> exchange.log.leader().flatMap(leader -> Active.until(leader.host().name(), leader.loseEgress()));
             case EVENTS_DELAYED -> gateway().flatMap(
                 it -> Active.until(it.host().name(), it.transport().delayReplays(scheduler.durationNs(20, 2_500))));
-            case EVENT_FORMAT_SWITCHED -> exchange.log.leader().flatMap(leader -> once("all members",
-                () -> exchange.log.setEventFormat(scheduler.pick(EVENT_FORMATS))));
             case SNAPSHOT -> exchange.log.leader().flatMap(leader -> once("all members", exchange.log::requestSnapshot));
             case SNAPSHOT_INTERRUPTED -> exchange.log.leader().flatMap(_ -> interruptSnapshot());
             case GATEWAY_KILLED -> gateway().flatMap(this::kill);

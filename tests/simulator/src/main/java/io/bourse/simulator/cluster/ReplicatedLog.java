@@ -1,15 +1,10 @@
 package io.bourse.simulator.cluster;
 
-import io.bourse.config.Principal;
-import io.bourse.schema.EventFormat;
-import io.bourse.schema.MessageHeaderEncoder;
-import io.bourse.schema.SetEventFormatEncoder;
 import io.bourse.service.ApplicationVersion;
 import io.bourse.service.ExchangeService;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.host.Trace;
 import io.bourse.simulator.net.Network;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -139,18 +134,6 @@ public final class ReplicatedLog {
 
     long termId() {
         return termId;
-    }
-
-    /** Appends what an operator's tool sends to switch the format. Nobody waits for the reply. */
-    public void setEventFormat(final EventFormat format) {
-        if (isLeaderRunning()) {
-            final byte[] message = new byte[MessageHeaderEncoder.ENCODED_LENGTH + SetEventFormatEncoder.BLOCK_LENGTH];
-            new SetEventFormatEncoder().wrapAndApplyHeader(new UnsafeBuffer(message), 0, new MessageHeaderEncoder())
-                .format(format);
-            sessionCount++;
-            append(new LogEntry.SessionOpened(leader.host().timeNs(), sessionCount, Principal.ADMIN.named(1)));
-            append(new LogEntry.SessionMessage(leader.host().timeNs(), sessionCount, message));
-        }
     }
 
     /** The committed entry at an index; null if there is none yet. */
@@ -283,10 +266,7 @@ public final class ReplicatedLog {
         scheduler.trace().note(Trace.FAULT, "member " + leader.id() + " leads term " + termId);
         // A session whose opening was lost with the last term never becomes open.
         clients.keySet().removeIf(id -> !isOpened(id));
-        // Each leader asks for a first event format, and only that of the first term may count.
-        final int version =
-            ApplicationVersion.ofLeader(scheduler.pick(List.of(EventFormat.NULL_VAL, EventFormat.COMPACT, EventFormat.EXPANDED)));
-        uncommitted.addLast(new LogEntry.NewTerm(leader.host().timeNs(), termId, leader.id(), version));
+        uncommitted.addLast(new LogEntry.NewTerm(leader.host().timeNs(), termId, leader.id(), ApplicationVersion.CURRENT));
         commit();
     }
 
