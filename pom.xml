@@ -66,13 +66,12 @@
     <embedded-redis.version>0.9.1</embedded-redis.version>
     <embedded-redis-6.version>1.4.4</embedded-redis-6.version>
     <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <parquet-floor.version>2.3</parquet-floor.version>
     <password4j.version>1.8.4</password4j.version>
     <java-otp.version>0.4.0</java-otp.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
-    <jackson-annotations.version>2.23</jackson-annotations.version>
     <axe-core.version>4.11.3</axe-core.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -152,14 +151,12 @@
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.55.0.0</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-deploy</artifactId><version>${project.version}</version></dependency>
 
-      <!-- Shared by Jackson 2 and by Jackson 3, which webauthn4j uses. -->
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${jackson-annotations.version}</version></dependency>
       <dependency>
         <groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version>
         <type>pom</type><scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version>
+        <groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version>
         <type>pom</type><scope>import</scope>
       </dependency>
       <dependency>

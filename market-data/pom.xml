@@ -11,7 +11,7 @@
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-persistence</artifactId></dependency>
     <dependency><groupId>org.redisson</groupId><artifactId>redisson</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

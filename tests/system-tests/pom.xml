@@ -18,7 +18,7 @@
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-persistence</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-gateway</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-deploy</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <!-- Its chains are compared with real nodes. -->
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-simulator</artifactId><version>${project.version}</version><scope>test</scope></dependency>

@@ -1,5 +1,3 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
@@ -8,6 +6,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.File;
 import java.io.IOException;
@@ -59,10 +59,10 @@ public final class FeedToKafka {
             String cursor = stored == null && arguments.length > 4 ? arguments[4] : stored;
             while (true) {
                 final JsonNode page = feed.read(cursor);
-                if (!page.get("cursor").asText().equals(cursor)) {
+                if (!page.get("cursor").asString().equals(cursor)) {
                     commit(producer, name, partition, page);
                 }
-                cursor = page.get("cursor").asText();
+                cursor = page.get("cursor").asString();
             }
         }
     }
@@ -73,10 +73,10 @@ public final class FeedToKafka {
         producer.beginTransaction();
         for (final JsonNode event : page.get("events")) {
             producer.send(new ProducerRecord<>(
-                partition.topic(), partition.partition(), event.get("event_sequence").asText(), event.toString()));
+                partition.topic(), partition.partition(), event.get("event_sequence").asString(), event.toString()));
         }
         producer.sendOffsetsToTransaction(
-            Map.of(partition, new OffsetAndMetadata(0, page.get("cursor").asText())), new ConsumerGroupMetadata(group));
+            Map.of(partition, new OffsetAndMetadata(0, page.get("cursor").asString())), new ConsumerGroupMetadata(group));
         producer.commitTransaction();
     }
 
@@ -114,10 +114,10 @@ public final class FeedToKafka {
     private HttpRequest signed(final String target) throws GeneralSecurityException {
         final String timestamp = Long.toString(System.currentTimeMillis());
         final Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(new SecretKeySpec(key.get("api_secret").asText().getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
+        mac.init(new SecretKeySpec(key.get("api_secret").asString().getBytes(StandardCharsets.UTF_8), mac.getAlgorithm()));
         final byte[] signature = mac.doFinal((timestamp + "\nGET\n" + target + "\n").getBytes(StandardCharsets.UTF_8));
         return HttpRequest.newBuilder(URI.create(gateways.get(attempt % gateways.size()) + target)).timeout(TIMEOUT)
-            .header("X-API-KEY", key.get("api_key").asText()).header("X-TIMESTAMP", timestamp)
+            .header("X-API-KEY", key.get("api_key").asString()).header("X-TIMESTAMP", timestamp)
             .header("X-SIGNATURE", HexFormat.of().formatHex(signature)).build();
     }
 }

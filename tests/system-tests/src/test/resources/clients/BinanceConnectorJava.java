@@ -129,7 +129,8 @@ final class BinanceConnectorJava {
         streams.closeAllConnections();
     }
 
-    private static void socketApi(final WebSocketApiClientImpl socket, final BlockingQueue<String> answers, final Trade trade) throws Exception {
+    private static void socketApi(final WebSocketApiClientImpl socket, final BlockingQueue<String> answers,
+        final Trade trade) throws Exception {
         for (final String name : List.of("ping", "serverTime", "exchangeInfo")) {
             ask(answers, socket.general(), name, new JSONObject());
         }

@@ -1,7 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.business.users.SecondFactors;
@@ -14,6 +12,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +94,7 @@ class AccountsTest {
 
     private static String available(final RestClient user) throws Exception {
         final JsonNode balance = ok(user.get("/api/v1/user/balances")).json().path(0);
-        return balance.path("available").asText("0");
+        return balance.path("available").asString("0");
     }
 
     @Test
@@ -136,9 +136,9 @@ class AccountsTest {
         TestExchange.await(() -> {
             pending.clear();
             ok(operator.get("/api/v1/admin/withdrawals")).json().forEach(pending::add);
-            return pending.stream().anyMatch(each -> id.equals(each.path("withdrawal_id").asText()) &&
-                person.userId.equals(each.path("user_id").asText()) && "4".equals(each.path("quantity").asText()) &&
-                "bc1q".equals(each.path("address").asText()));
+            return pending.stream().anyMatch(each -> id.equals(each.path("withdrawal_id").asString()) &&
+                person.userId.equals(each.path("user_id").asString()) && "4".equals(each.path("quantity").asString()) &&
+                "bc1q".equals(each.path("address").asString()));
         });
         refused(403, "OPERATOR_ONLY", person.key.get("/api/v1/admin/withdrawals"));
         ok(operator.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle")));
@@ -211,7 +211,7 @@ class AccountsTest {
         final Answer made = ok(session.post("/api/v1/keys", Map.of("name", "bot", "scopes", "read", "days", 30)));
         final JsonNode listed = ok(session.get("/api/v1/keys")).json();
         assertEquals(2, listed.size());
-        assertEquals(made.text("api_key"), listed.path(0).path("api_key").asText());
+        assertEquals(made.text("api_key"), listed.path(0).path("api_key").asString());
         assertEquals("[\"READ\"]", listed.path(0).path("scopes").toString());
         assertTrue(listed.path(0).path("expires").asLong() > System.currentTimeMillis() + 29L * 86_400_000, listed.toString());
         assertTrue(!listed.toString().contains(made.text("api_secret")), "a secret is shown once");
@@ -311,11 +311,11 @@ class AccountsTest {
         ok(first.get("/api/v1/orders"));
         final JsonNode listed = ok(second.get("/api/v1/sessions")).json();
         assertEquals(2, listed.size());
-        assertEquals("127.0.0.1", listed.path(0).path("address").asText());
+        assertEquals("127.0.0.1", listed.path(0).path("address").asString());
         final RestClient elsewhere = demo.withToken(ok(anybody.post(
             "/api/v1/session", Map.of("username", person.name, "password", PASSWORD))).text("token"));
         ok(elsewhere.get("/api/v1/orders"));
-        ok(second.delete("/api/v1/sessions/" + listed.path(1).path("session_id").asText()));
+        ok(second.delete("/api/v1/sessions/" + listed.path(1).path("session_id").asString()));
         refused(401, "NOT_AUTHENTICATED", first.get("/api/v1/orders"));
         ok(second.delete("/api/v1/sessions"));
         refused(401, "NOT_AUTHENTICATED", second.get("/api/v1/orders"));
@@ -356,21 +356,21 @@ class AccountsTest {
         final Person person = person();
         ok(person.logIn().delete("/api/v1/session"));
         assertEquals(List.of("DELETE /api/v1/session", "POST /api/v1/users"),
-            ok(operator.get("/api/v1/admin/audit?subject=" + person.userId)).json().findValuesAsText("action"));
+            ok(operator.get("/api/v1/admin/audit?subject=" + person.userId)).json().findValuesAsString("action"));
         refused(401, "NOT_AUTHENTICATED",
             anybody.post("/api/v1/session", Map.of("username", person.name, "password", "a guess")));
         ok(operator.post("/api/v1/admin/markets/" + MARKET + "/state", Map.of("state", "CANCEL_ONLY")));
         ok(operator.post("/api/v1/admin/markets/" + MARKET + "/state", Map.of("state", "TRADING")));
         final JsonNode ofMarket = ok(operator.get("/api/v1/admin/audit?limit=1&subject=" + MARKET)).json().path(0);
-        assertEquals("POST /api/v1/admin/markets/{symbol}/state", ofMarket.path("action").asText());
-        assertEquals("TRADING", ofMarket.path("request").path("state").asText());
-        assertEquals("CANCEL_ONLY", ofMarket.path("before").path("state").asText());
-        assertEquals("OK", ofMarket.path("outcome").asText());
-        assertEquals(operator.apiKey(), ofMarket.path("api_key").asText());
-        assertEquals("127.0.0.1", ofMarket.path("address").asText());
+        assertEquals("POST /api/v1/admin/markets/{symbol}/state", ofMarket.path("action").asString());
+        assertEquals("TRADING", ofMarket.path("request").path("state").asString());
+        assertEquals("CANCEL_ONLY", ofMarket.path("before").path("state").asString());
+        assertEquals("OK", ofMarket.path("outcome").asString());
+        assertEquals(operator.apiKey(), ofMarket.path("api_key").asString());
+        assertEquals("127.0.0.1", ofMarket.path("address").asString());
         final Answer ofPerson = ok(operator.get("/api/v1/admin/audit?subject=" + person.name));
-        assertEquals("NOT_AUTHENTICATED", ofPerson.json().path(0).path("outcome").asText());
-        assertEquals(person.userId, ofPerson.json().path(1).path("before").path("user_id").asText());
+        assertEquals("NOT_AUTHENTICATED", ofPerson.json().path(0).path("outcome").asString());
+        assertEquals(person.userId, ofPerson.json().path(1).path("before").path("user_id").asString());
         final String all = ok(operator.get("/api/v1/admin/audit?limit=1000")).body();
         assertTrue(!all.contains(PASSWORD) && !all.contains("a guess"), "a password is in the audit log");
     }
@@ -390,7 +390,7 @@ class AccountsTest {
         final String orderId = ok(owner.key.post("/api/v1/order", values)).text("order_id");
         final String addressId = ok(session.post("/api/v1/user/addresses",
             Map.of("asset", "QQQ", "address", "owners"))).text("address_id");
-        final String sessionId = ok(session.get("/api/v1/sessions")).json().path(0).path("session_id").asText();
+        final String sessionId = ok(session.get("/api/v1/sessions")).json().path(0).path("session_id").asString();
         values.remove("client_order_id");
         values.putAll(Map.of("order_id", orderId, "address_id", addressId, "asset", "QQQ", "idempotency_key", "matrix"));
         final List<String> wrong = new ArrayList<>();
@@ -448,8 +448,8 @@ class AccountsTest {
         // An operator may cancel the order. This is recorded in the audit log.
         ok(operator.delete("/api/v1/order?order_id=" + orderId));
         final JsonNode entry = ok(operator.get("/api/v1/admin/audit?limit=1")).json().path(0);
-        assertEquals("DELETE /api/v1/order", entry.path("action").asText());
-        assertEquals(orderId, entry.path("request").path("order_id").asText());
+        assertEquals("DELETE /api/v1/order", entry.path("action").asString());
+        assertEquals(orderId, entry.path("request").path("order_id").asString());
     }
 
     /** Calls a route with only the values that it accepts. */
@@ -472,13 +472,13 @@ class AccountsTest {
     @Test
     void shouldDescribeEveryRoute() throws Exception {
         final JsonNode document = ok(anybody.get("/openapi.json")).json();
-        assertEquals("3.1.0", document.path("openapi").asText());
-        assertEquals("Enters an order", document.path("paths").path("/api/v1/order").path("post").path("summary").asText());
+        assertEquals("3.1.0", document.path("openapi").asString());
+        assertEquals("Enters an order", document.path("paths").path("/api/v1/order").path("post").path("summary").asString());
         document.path("paths").forEach(path -> path.forEach(operation -> assertTrue(
             operation.path("responses").path("200").path("content").path("application/json").has("schema"),
-            () -> operation.path("operationId").asText() + " has no schema: see Answering")));
+            () -> operation.path("operationId").asString() + " has no schema: see Answering")));
         final JsonNode order = document.path("paths").path("/api/v1/order").path("post");
-        assertEquals("Trading", order.at("/tags/0").asText());
+        assertEquals("Trading", order.at("/tags/0").asString());
         assertTrue(order.findPath("fills").at("/items/properties").has("fee"), order::toString);
         assertTrue(ok(anybody.get("/docs")).body().contains("/docs/swagger-ui-bundle.js"));
         assertTrue(ok(anybody.get("/docs/swagger-ui-bundle.js")).body().contains("SwaggerUIBundle"));

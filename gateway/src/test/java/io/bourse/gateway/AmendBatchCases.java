@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.PolledClient;
 import io.bourse.gateway.testing.TestExchange;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +57,8 @@ abstract class AmendBatchCases {
             {"client_order_id":"2","price":"9.5"},{"client_order_id":"2","price":"8","quantity":"3"}]}""")).json().path("orders");
 
         assertEquals(List.of("NEW", "UNKNOWN_ORDER", "MISSING_FIELD", "INVALID_PRICE", "NEW"),
-            outcomes.valueStream().map(outcome -> outcome.path("code").asText(outcome.path("order_status").asText())).toList());
+            outcomes.valueStream().map(outcome -> outcome.path("code").asString(outcome.path("order_status").asString()))
+                .toList());
         assertEquals(List.of("1@9.5", "3@8"), openOrders());
     }
 
@@ -85,6 +86,6 @@ abstract class AmendBatchCases {
 
     private List<String> openOrders() {
         return ok(user.get("/api/v1/orders")).json().valueStream()
-            .map(order -> order.path("quantity").asText() + "@" + order.path("price").asText()).toList();
+            .map(order -> order.path("quantity").asString() + "@" + order.path("price").asString()).toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.business.users.SecondFactors;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Map;
@@ -305,7 +305,7 @@ class AttackTest {
 
     private static String recoveryCode(final Person person) {
         return ok(person.session(here).post("/api/v1/user/recovery-codes", Map.of("password", PASSWORD)))
-            .json().at("/recovery_codes/0").asText();
+            .json().at("/recovery_codes/0").asString();
     }
 
     private static Answer reset(final String name, final String code) {
@@ -353,7 +353,7 @@ class AttackTest {
     private static String authenticate(final WebSocketClient socket, final RestClient key) throws Exception {
         final Map<String, String> headers = key.signatureHeaders("GET", "/ws", "");
         return ask(socket, "AUTH", Map.of("api_key", key.apiKey(), "timestamp", headers.get("X-TIMESTAMP"),
-            "signature", headers.get("X-SIGNATURE"))).at("/error/code").asText();
+            "signature", headers.get("X-SIGNATURE"))).at("/error/code").asString();
     }
 
     private static JsonNode ask(final WebSocketClient socket, final String method, final Object params) throws Exception {

@@ -1,6 +1,6 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -51,8 +51,8 @@ final class BankHistory {
     }
 
     static String kind(final JsonNode booking) {
-        return booking.path("booking_day").asText() + " " + booking.path("quantity").asText() + " " +
-            HINT.matcher(booking.path("booking_text").asText()).results().findFirst().orElseThrow().group();
+        return booking.path("booking_day").asString() + " " + booking.path("quantity").asString() + " " +
+            HINT.matcher(booking.path("booking_text").asString()).results().findFirst().orElseThrow().group();
     }
 
     List<Move> between(final int from, final int to) {

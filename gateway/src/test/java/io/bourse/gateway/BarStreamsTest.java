@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.TestExchange;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ class BarStreamsTest {
             closed.addAll(closedBars(ours, "kline_1s." + MARKET, 3));
             RebuildRequest.run(redisUrl(), TimeUnit.SECONDS.toNanos(20));
             trade("13");
-            while (!"13".equals(closed.getLast().path("c").asText())) {
+            while (!"13".equals(closed.getLast().path("c").asString())) {
                 closed.addAll(closedBars(ours, "kline_1s." + MARKET, 1));
             }
             assertEqualToHistory(closed);
@@ -94,7 +94,7 @@ class BarStreamsTest {
                     final JsonNode before = newest(interval);
                     subscribe(client, "kline_" + interval + "." + MARKET);
                     final JsonNode bar = client.awaitStream("kline_" + interval + "." + MARKET).path("k");
-                    assertEquals(interval, bar.path("i").asText());
+                    assertEquals(interval, bar.path("i").asString());
                     // The minute may have ended in between.
                     if (bar.path("t").equals(before.path("start"))) {
                         assertEquals(before.path("volume"), bar.path("v"));
@@ -137,22 +137,23 @@ class BarStreamsTest {
     void shouldTellTheBestPrices() throws Exception {
         try (WebSocketClient client = new WebSocketClient(exchange.port())) {
             subscribe(client, "bookTicker." + MARKET);
-            assertEquals(MARKET, client.awaitStream("bookTicker." + MARKET).path("s").asText());
+            assertEquals(MARKET, client.awaitStream("bookTicker." + MARKET).path("s").asString());
             order(buyer, "BUY", "1.5", "2");
             order(seller, "SELL", "1000", "3");
             JsonNode best = client.awaitStream("bookTicker." + MARKET);
-            while (!"1000".equals(best.path("a").asText())) {
+            while (!"1000".equals(best.path("a").asString())) {
                 best = client.awaitStream("bookTicker." + MARKET);
             }
-            assertEquals("bookTicker", best.path("e").asText());
-            assertEquals("1.5 2 3", best.path("b").asText() + ' ' + best.path("B").asText() + ' ' + best.path("A").asText());
+            assertEquals("bookTicker", best.path("e").asString());
+            assertEquals("1.5 2 3",
+                best.path("b").asString() + ' ' + best.path("B").asString() + ' ' + best.path("A").asString());
             ok(buyer.delete("/api/v1/orders?market=" + MARKET));
             ok(seller.delete("/api/v1/orders?market=" + MARKET));
         }
     }
 
     private static String texts(final JsonNode json, final String... pointers) {
-        return Stream.of(pointers).map(pointer -> json.at(pointer).asText()).collect(Collectors.joining(" "));
+        return Stream.of(pointers).map(pointer -> json.at(pointer).asString()).collect(Collectors.joining(" "));
     }
 
     private static void subscribe(final WebSocketClient client, final String stream) throws Exception {

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -83,7 +83,7 @@ abstract class BookingsCases {
         final JsonNode again = read(HEAD + "2025-03-04,77,Ben,SVWZ+deposit\n2025-03-04,77,Ada,EREF+@1 SVWZ+top up");
 
         assertStates("NO_CUSTOMER CREDITED", again);
-        assertEquals(CUSTOMERS.getFirst().userId(), again.get(1).path("user_id").asText());
+        assertEquals(CUSTOMERS.getFirst().userId(), again.get(1).path("user_id").asString());
         assertEquals(409, credit(again.get(1), 1).status());
         assertStates("NO_CUSTOMER", ok(operator.get(path + "/bank-bookings")).json());
         assertTrue(ok(operator.get("/api/v1/admin/bank-bookings")).body().contains(asset + "\",\"waiting_bookings\":1"));
@@ -206,7 +206,7 @@ abstract class BookingsCases {
         assertEquals("BAD_FILE", upload(file, Map.of()).text("code"));
         ok(upload(file, Map.of("column", "date=Jour,amount=Somme,reference=Motif", "date_order", "dmy")));
 
-        assertEquals("2025-03-05", read(file.replace("04/", "05/")).get(0).path("booking_day").asText());
+        assertEquals("2025-03-05", read(file.replace("04/", "05/")).get(0).path("booking_day").asString());
         assertEquals("BAD_FILE", upload(HEAD + "04/03/2025,5,Ada,@0", Map.of()).text("code"));
     }
 
@@ -306,8 +306,8 @@ abstract class BookingsCases {
             ok(decide(recall, Map.of("booking_outcome", "SENT_BACK", "partner", id(paid))));
         }
         for (final JsonNode row : waiting()) {
-            assertEquals("READY", row.path("booking_state").asText(), row::toString);
-            ok(credit(row, CUSTOMERS.stream().map(RestClient::userId).toList().indexOf(row.path("user_id").asText())));
+            assertEquals("READY", row.path("booking_state").asString(), row::toString);
+            ok(credit(row, CUSTOMERS.stream().map(RestClient::userId).toList().indexOf(row.path("user_id").asString())));
         }
         for (int customer = 0; customer < CUSTOMERS.size(); customer++) {
             assertEquals(bank.stayed(customer), balance(customer), () -> all().toString());
@@ -324,7 +324,7 @@ abstract class BookingsCases {
             }
             final RealBankHistory.Part first = bank.of(row).getFirst();
             if (bank.of(row).size() == 1 && recalledTags.contains(first.tag())) {
-                assertEquals("HELD", row.path("booking_state").asText(), () -> first + " was recalled in " + all());
+                assertEquals("HELD", row.path("booking_state").asString(), () -> first + " was recalled in " + all());
                 assertEquals("BOOKING_HELD", credit(row, first.customer()).text("code"));
             }
         }
@@ -354,7 +354,7 @@ abstract class BookingsCases {
         final List<BankHistory.Move> truth = bank.of(row);
         final BankHistory.Move move = truth.getFirst();
         final List<JsonNode> equal = ofKind(all, move);
-        if ("HELD".equals(row.path("booking_state").asText())) {
+        if ("HELD".equals(row.path("booking_state").asString())) {
             assertEquals("BOOKING_HELD", credit(row, move.customer()).text("code"));
         }
         if (isPossibleDuplicate(row)) {
@@ -372,7 +372,7 @@ abstract class BookingsCases {
                 equal.stream().filter(each -> is(each, "CREDITED")).filter(each -> each.path("partner").isNull()).count();
             assertTrue(kept < truth.size() - returned, () -> row + " is ready among " + all);
             assertEquals(CUSTOMERS.get(move.customer()).userId(),
-                row.path("user_id").asText(CUSTOMERS.get(move.customer()).userId()));
+                row.path("user_id").asString(CUSTOMERS.get(move.customer()).userId()));
             ok(credit(row, move.customer()));
         }
     }
@@ -383,19 +383,19 @@ abstract class BookingsCases {
     }
 
     private static boolean isPossibleDuplicate(final JsonNode row) {
-        return "POSSIBLE_DUPLICATE".equals(row.path("doubt").asText());
+        return "POSSIBLE_DUPLICATE".equals(row.path("doubt").asString());
     }
 
     private static boolean is(final JsonNode row, final String outcome) {
-        return outcome.equals(row.path("booking_outcome").asText());
+        return outcome.equals(row.path("booking_outcome").asString());
     }
 
     private static String id(final JsonNode row) {
-        return row.path("booking_id").asText();
+        return row.path("booking_id").asString();
     }
 
     private static void assertStates(final String expected, final JsonNode rows) {
-        assertEquals(expected, String.join(" ", rows.findValuesAsText("booking_state")), rows::toString);
+        assertEquals(expected, String.join(" ", rows.findValuesAsString("booking_state")), rows::toString);
     }
 
     private List<JsonNode> all() {
@@ -404,12 +404,12 @@ abstract class BookingsCases {
 
     private Map<String, Integer> differences() {
         return ok(operator.get(path + "/bank-reconciliation")).json().path("bank_differences").valueStream()
-            .collect(Collectors.toMap(each -> each.path("difference_cause").asText(), each -> each.path("quantity").asInt()));
+            .collect(Collectors.toMap(each -> each.path("difference_cause").asString(), each -> each.path("quantity").asInt()));
     }
 
     private int balance(final int customer) {
         return ok(CUSTOMERS.get(customer).get("/api/v1/user/balances")).json().valueStream()
-            .filter(each -> asset.equals(each.path("asset").asText())).mapToInt(each -> each.path("available").asInt()).sum();
+            .filter(each -> asset.equals(each.path("asset").asString())).mapToInt(each -> each.path("available").asInt()).sum();
     }
 
     private JsonNode read(final String file) {
@@ -452,7 +452,7 @@ abstract class BookingsCases {
     }
 
     private Answer credit(final JsonNode row, final int customer) {
-        return deposit(customer, row.path("quantity").asText(), row.path("reference").asText());
+        return deposit(customer, row.path("quantity").asString(), row.path("reference").asString());
     }
 
     private Answer deposit(final int customer, final String quantity, final String reference) {

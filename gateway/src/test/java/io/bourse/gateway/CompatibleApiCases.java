@@ -1,7 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.engine.EngineLimits;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.math.BigDecimal;
 import java.net.http.HttpRequest;
@@ -76,7 +76,7 @@ abstract class CompatibleApiCases {
         final String market = "/api/v1/admin/markets/CCC_QQQ/";
         final int ordersMax = EngineLimits.defaults().openOrdersPerAccount();
         assertEquals(List.of("" + ordersMax),
-            user.get("/api/v3/exchangeInfo?symbol=CCCQQQ").json().findValuesAsText("maxNumOrders"));
+            user.get("/api/v3/exchangeInfo?symbol=CCCQQQ").json().findValuesAsString("maxNumOrders"));
         try {
             setAccount(3, 7);
             operator.post(market + "fees", Map.of("fee_tier", 0, "maker_fee_ppm", 0, "taker_fee_ppm", 900)).ok();
@@ -107,7 +107,7 @@ abstract class CompatibleApiCases {
     }
 
     private static String field(final String method, final String path, final String pointer) throws Exception {
-        return signed(method, path, LIMIT + "1&computeCommissionRates=true").ok().json().at(pointer).asText();
+        return signed(method, path, LIMIT + "1&computeCommissionRates=true").ok().json().at(pointer).asString();
     }
 
     @Test
@@ -167,7 +167,7 @@ abstract class CompatibleApiCases {
             final String id = signed("POST", "/api/v3/order", LIMIT + "7").text("orderId");
             sell(other, "0.4");
             assertEquals("0.80000000", signed("PUT", "/api/v3/order/amend/keepPriority",
-                "symbol=CCCQQQ&newQty=0.8&orderId=" + id).json().path("amendedOrder").path("qty").asText());
+                "symbol=CCCQQQ&newQty=0.8&orderId=" + id).json().path("amendedOrder").path("qty").asString());
             assertEquals("CANCELED", signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&orderId=" + id).text("status"));
             assertEquals(List.of("NEW NEW 0", "TRADE PARTIALLY_FILLED 0.4", "REPLACED PARTIALLY_FILLED 0.4",
                 "CANCELED CANCELED 0.4"), reports(socket, 4));
@@ -191,9 +191,9 @@ abstract class CompatibleApiCases {
         final List<String> reports = new ArrayList<>();
         while (reports.size() < count) {
             final JsonNode event = socket.awaitReply().path("event");
-            if ("executionReport".equals(event.path("e").asText())) {
-                reports.add(event.path("x").asText() + ' ' + event.path("X").asText() + ' ' +
-                    new BigDecimal(event.path("z").asText()).stripTrailingZeros().toPlainString());
+            if ("executionReport".equals(event.path("e").asString())) {
+                reports.add(event.path("x").asString() + ' ' + event.path("X").asString() + ' ' +
+                    new BigDecimal(event.path("z").asString()).stripTrailingZeros().toPlainString());
             }
         }
         return reports;
@@ -213,7 +213,7 @@ abstract class CompatibleApiCases {
             final List<String> answers = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
                 final JsonNode answer = socket.awaitReply();
-                answers.add(answer.path("id").asText() + ' ' + answer.path("status").asInt() + ' ' +
+                answers.add(answer.path("id").asString() + ' ' + answer.path("status").asInt() + ' ' +
                     answer.path("error").path("code").asInt());
             }
             assertEquals(List.of("1 200 0", "2 200 0", "x 400 -1102", "4 404 -1000", "5 400 -1102", "null 400 -1100", "7 200 0",
@@ -293,7 +293,7 @@ abstract class CompatibleApiCases {
             signed("POST", "/api/v3/order", LIMIT + "6&newClientOrderId=one").ok();
             final Answer replaced = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6&newClientOrderId=two" +
                 "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=one&cancelNewClientOrderId=end-one").ok();
-            assertEquals("end-one", replaced.json().at("/cancelResponse/clientOrderId").asText());
+            assertEquals("end-one", replaced.json().at("/cancelResponse/clientOrderId").asString());
             final Answer cancelled =
                 signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&origClientOrderId=two&newClientOrderId=end-two").ok();
             assertEquals("two end-two", cancelled.text("origClientOrderId") + ' ' + cancelled.text("clientOrderId"));
@@ -301,8 +301,8 @@ abstract class CompatibleApiCases {
             final List<String> ids = new ArrayList<>();
             while (ids.size() < 2) {
                 final JsonNode event = socket.awaitReply().path("event");
-                if ("CANCELED".equals(event.path("x").asText())) {
-                    ids.add(event.path("C").asText() + ' ' + event.path("c").asText());
+                if ("CANCELED".equals(event.path("x").asString())) {
+                    ids.add(event.path("C").asString() + ' ' + event.path("c").asString());
                 }
             }
             assertEquals(List.of("one end-one", "two end-two"), ids);
@@ -311,7 +311,7 @@ abstract class CompatibleApiCases {
             "symbol=CCCQQQ&side=BUY&quantity=1&price=2&stopPrice=900&listClientOrderId=named").ok().text("orderListId");
         assertEquals("-2039", signed("DELETE", "/api/v3/orderList", list + "&listClientOrderId=other").text("code"));
         assertEquals(List.of("end", "end"), signed("DELETE", "/api/v3/orderList", list + "&newClientOrderId=end").json()
-            .path("orderReports").findValuesAsText("clientOrderId"));
+            .path("orderReports").findValuesAsString("clientOrderId"));
     }
 
     @Test
@@ -332,18 +332,18 @@ abstract class CompatibleApiCases {
                 timeMs = order.json().path("transactTime").asLong();
             }
             assertEquals(List.of("1", "1", "2", "2"),
-                signed("GET", "/api/v3/myTrades", "symbol=PPPQQQ&fromId=1&limit=3").json().findValuesAsText("id"));
+                signed("GET", "/api/v3/myTrades", "symbol=PPPQQQ&fromId=1&limit=3").json().findValuesAsString("id"));
             assertEquals(List.of("3", "3"),
-                signed("GET", "/api/v3/myTrades", "symbol=PPPQQQ&limit=1").json().findValuesAsText("id"));
+                signed("GET", "/api/v3/myTrades", "symbol=PPPQQQ&limit=1").json().findValuesAsString("id"));
             assertEquals(4, user.get("/api/v1/user/trades?market=PPP_QQQ&limit=3").ok().json().size());
             assertEquals(List.of(orderIds.getLast()),
-                user.get("/api/v1/orders?status=all&after=" + orderIds.get(4)).ok().json().findValuesAsText("order_id"));
+                user.get("/api/v1/orders?status=all&after=" + orderIds.get(4)).ok().json().findValuesAsString("order_id"));
 
             final String trades = "/api/v3/aggTrades?symbol=PPPQQQ&";
-            assertEquals(List.of("2", "3"), user.get(trades + "limit=2&endTime=" + timeMs).json().findValuesAsText("a"));
-            assertEquals(List.of("2"), user.get(trades + "limit=1&endTime=" + (timeMs - 1)).json().findValuesAsText("a"));
-            assertEquals(List.of("1"), user.get(trades + "limit=1&startTime=0&endTime=" + timeMs).json().findValuesAsText("a"));
-            assertEquals(List.of("3"), user.get(trades + "fromId=1&startTime=" + timeMs).json().findValuesAsText("a"));
+            assertEquals(List.of("2", "3"), user.get(trades + "limit=2&endTime=" + timeMs).json().findValuesAsString("a"));
+            assertEquals(List.of("2"), user.get(trades + "limit=1&endTime=" + (timeMs - 1)).json().findValuesAsString("a"));
+            assertEquals(List.of("1"), user.get(trades + "limit=1&startTime=0&endTime=" + timeMs).json().findValuesAsString("a"));
+            assertEquals(List.of("3"), user.get(trades + "fromId=1&startTime=" + timeMs).json().findValuesAsString("a"));
         } finally {
             user = shared;
         }
@@ -383,7 +383,7 @@ abstract class CompatibleApiCases {
             // An amend to the executed quantity or less closes the order, which keeps its quantity.
             final JsonNode closed = signed("PUT", "/api/v3/order/amend/keepPriority", "symbol=SSSQQQ&newQty=0.5&orderId=" + id)
                 .ok().json().path("amendedOrder");
-            assertEquals("CANCELED 5.00000000", closed.path("status").asText() + ' ' + closed.path("qty").asText());
+            assertEquals("CANCELED 5.00000000", closed.path("status").asString() + ' ' + closed.path("qty").asString());
         } finally {
             user = shared;
         }
@@ -407,8 +407,8 @@ abstract class CompatibleApiCases {
 
     private static String halves(final Answer answer) throws Exception {
         final JsonNode data = answer.json().path("data");
-        return answer.status() + " " + answer.json().path("code").asInt() + ' ' + data.path("cancelResult").asText() + ' ' +
-            data.path("newOrderResult").asText();
+        return answer.status() + " " + answer.json().path("code").asInt() + ' ' + data.path("cancelResult").asString() + ' ' +
+            data.path("newOrderResult").asString();
     }
 
     @Test
@@ -423,8 +423,8 @@ abstract class CompatibleApiCases {
             socket.awaitReply();
             final JsonNode list = signed("POST", "/api/v3/orderList/otoco", bracket).json();
             final long listId = list.path("orderListId").asLong();
-            assertEquals("OTO EXECUTING plan entry profit stop", list.path("contingencyType").asText() + ' ' +
-                list.path("listOrderStatus").asText() + ' ' + list.path("listClientOrderId").asText() + ids(list));
+            assertEquals("OTO EXECUTING plan entry profit stop", list.path("contingencyType").asString() + ' ' +
+                list.path("listOrderStatus").asString() + ' ' + list.path("listClientOrderId").asString() + ids(list));
             assertEquals("EXECUTING entry profit stop", shown("orderListId=" + listId));
             assertEquals(listId, signed("GET", "/api/v3/openOrderList", "").json().path(0).path("orderListId").asLong());
 
@@ -471,22 +471,22 @@ abstract class CompatibleApiCases {
 
     private static String listStatus(final WebSocketClient socket) throws Exception {
         JsonNode event = socket.awaitReply().path("event");
-        while (!"listStatus".equals(event.path("e").asText())) {
+        while (!"listStatus".equals(event.path("e").asString())) {
             event = socket.awaitReply().path("event");
         }
-        return event.path("C").asText() + ' ' + event.path("c").asText() + ' ' + event.path("l").asText() + ' ' +
-            event.path("L").asText() + ' ' + event.path("O").findValuesAsText("c");
+        return event.path("C").asString() + ' ' + event.path("c").asString() + ' ' + event.path("l").asString() + ' ' +
+            event.path("L").asString() + ' ' + event.path("O").findValuesAsString("c");
     }
 
     private static String ids(final JsonNode list) {
         final StringBuilder ids = new StringBuilder();
-        list.path("orders").forEach(order -> ids.append(' ').append(order.path("clientOrderId").asText()));
+        list.path("orders").forEach(order -> ids.append(' ').append(order.path("clientOrderId").asString()));
         return ids.toString();
     }
 
     private static String shown(final String name) throws Exception {
         final JsonNode list = signed("GET", "/api/v3/orderList", name).json();
-        return list.path("listOrderStatus").asText() + ids(list);
+        return list.path("listOrderStatus").asString() + ids(list);
     }
 
     @Test
@@ -499,7 +499,7 @@ abstract class CompatibleApiCases {
             .path("orderReports").size());
         signed("POST", "/api/v3/orderList/oco", pair);
         assertEquals("CANCELED", signed("DELETE", "/api/v3/orderList", "symbol=CCCQQQ&listClientOrderId=pair").json()
-            .path("orderReports").path(1).path("status").asText());
+            .path("orderReports").path(1).path("status").asString());
         assertEquals(-2011, signed("DELETE", "/api/v3/orderList", "symbol=CCCQQQ&listClientOrderId=pair").json()
             .path("code").asInt());
         assertEquals(-2013, signed("GET", "/api/v3/orderList", "orderListId=999999").json().path("code").asInt());
@@ -509,7 +509,7 @@ abstract class CompatibleApiCases {
         // The legacy OCO endpoint.
         final JsonNode older = signed("POST", "/api/v3/order/oco",
             "symbol=CCCQQQ&side=BUY&quantity=1&price=2&stopPrice=900&stopLimitPrice=901&stopLimitTimeInForce=GTC").json();
-        assertEquals("OCO", older.path("contingencyType").asText(), older.toString());
+        assertEquals("OCO", older.path("contingencyType").asString(), older.toString());
         final long orderId = older.path("orders").path(0).path("orderId").asLong();
         assertEquals(older.path("orderListId"),
             signed("GET", "/api/v3/order", "symbol=CCCQQQ&orderId=" + orderId).json().path("orderListId"));
@@ -560,7 +560,7 @@ abstract class CompatibleApiCases {
     @Test
     void shouldSpellALevelAlikeInSnapshotsAndStreams() throws Exception {
         try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws/cccqqq@depth/cccqqq@dept")) {
-            assertEquals("UNKNOWN_STREAM", socket.awaitReply().path("error").path("code").asText());
+            assertEquals("UNKNOWN_STREAM", socket.awaitReply().path("error").path("code").asString());
             socket.send("{\"method\":\"SET_PROPERTY\",\"params\":[\"combined\",true],\"id\":1}");
             socket.awaitReply();
             final String id = signed("POST", "/api/v3/order", LIMIT + "8.5").text("orderId");
@@ -580,8 +580,8 @@ abstract class CompatibleApiCases {
             socket.awaitReply();
             assertEquals(200, socket.awaitReply().path("status").asInt());
             assertEquals(-2035, socket.awaitReply().at("/error/code").asInt());
-            assertEquals("false", socket.awaitReply().at("/result/userDataStream").asText());
-            assertEquals("eventStreamTerminated", socket.awaitReply().at("/event/e").asText());
+            assertEquals("false", socket.awaitReply().at("/result/userDataStream").asString());
+            assertEquals("eventStreamTerminated", socket.awaitReply().at("/event/e").asString());
         }
     }
 
@@ -605,7 +605,8 @@ abstract class CompatibleApiCases {
         final JsonNode amended = signed("PUT", "/api/v3/order/amend/keepPriority",
             "symbol=CCCQQQ&newQty=0.5&origClientOrderId=before&newClientOrderId=after").json().path("amendedOrder");
 
-        assertEquals("before after", amended.path("origClientOrderId").asText() + " " + amended.path("clientOrderId").asText());
+        assertEquals("before after",
+            amended.path("origClientOrderId").asString() + " " + amended.path("clientOrderId").asString());
         assertEquals("after", signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&origClientOrderId=after").text("clientOrderId"));
     }
 
@@ -637,7 +638,7 @@ abstract class CompatibleApiCases {
 
         operator.post("/api/v1/admin/markets/BND_QQQ/rules", Map.of("price_band_mode", "EXPIRE")).ok();
         assertEquals("{}", signed("POST", "/api/v3/order/test", order + "110.01").body());
-        TestExchange.await(() -> "1.1000".equals(user.get(rules).json().at("/symbolRules/0/rules/0/bidLimitMultUp").asText()));
+        TestExchange.await(() -> "1.1000".equals(user.get(rules).json().at("/symbolRules/0/rules/0/bidLimitMultUp").asString()));
     }
 
     @Test
@@ -686,7 +687,7 @@ abstract class CompatibleApiCases {
         try {
             exchange.operator().post(rules, Map.of("max_notional", "9000000000")).ok();
             TestExchange.await(() -> !user.get(info).ok().body().contains("MIN_NOTIONAL"));
-            assertEquals(List.of("9000000000.00000000"), user.get(info).json().findValuesAsText("maxNotional"));
+            assertEquals(List.of("9000000000.00000000"), user.get(info).json().findValuesAsString("maxNotional"));
         } finally {
             exchange.operator().post(rules, Map.of("max_notional", "2305843009213.693951")).ok();
         }
@@ -784,7 +785,7 @@ abstract class CompatibleApiCases {
         assertEquals("FILLED 1.25000000 10.00000000",
             sold.text("status") + ' ' + sold.text("executedQty") + ' ' + sold.text("cummulativeQuoteQty"));
         assertEquals("1.25",
-            other.delete("/api/v1/order?order_id=" + other.get("/api/v1/orders").json().at("/0/order_id").asText())
+            other.delete("/api/v1/order?order_id=" + other.get("/api/v1/orders").json().at("/0/order_id").asString())
             .text("executed_quantity"));
     }
 
@@ -802,7 +803,7 @@ abstract class CompatibleApiCases {
                 signed("DELETE", "/api/v3/order", name + "&cancelRestrictions=ONLY_NEW").json();
             final BigDecimal traded = new BigDecimal(taken.get().ok().text("executed_quantity"));
             if (answer.has("status")) {
-                assertEquals(0, traded.compareTo(new BigDecimal(answer.path("executedQty").asText())), answer::toString);
+                assertEquals(0, traded.compareTo(new BigDecimal(answer.path("executedQty").asString())), answer::toString);
                 assertTrue(isAll || traded.signum() == 0, answer::toString);
             } else {
                 assertTrue(traded.signum() > 0, answer::toString);

@@ -1,7 +1,6 @@
 package io.bourse.gateway;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -81,7 +81,7 @@ abstract class CustodyCases {
 
     /** Ids of the withdrawals in a list. */
     private static List<String> ids(final String path) throws Exception {
-        return ok(operator.get(path)).json().findValuesAsText("withdrawal_id");
+        return ok(operator.get(path)).json().findValuesAsString("withdrawal_id");
     }
 
     private static void refused(final int status, final String code, final Answer answer) throws Exception {
@@ -118,8 +118,8 @@ abstract class CustodyCases {
         final JsonNode operators = ok(second.post(path, Map.of())).json().path("approved_by");
         assertEquals(2, operators.size());
         final JsonNode entry = ok(operator.get("/api/v1/admin/audit?limit=1")).json().path(0);
-        assertEquals(List.of(operators.path(1).asText(), operators.path(0).asText()),
-            List.of(entry.path("actor").asText(), entry.path("before").path("approved_by").path(0).asText()));
+        assertEquals(List.of(operators.path(1).asString(), operators.path(0).asString()),
+            List.of(entry.path("actor").asString(), entry.path("before").path("approved_by").path(0).asString()));
 
         assertTrue(ids("/api/v1/admin/withdrawals").contains(large));
         ok(operator.post("/api/v1/admin/withdrawals/" + large, Map.of("outcome", "settle")));
@@ -173,7 +173,7 @@ abstract class CustodyCases {
         ok(operator.post(path, Map.of("reference", "bank-1")));
         ok(operator.post(path, Map.of("reference", "bank-11")));
 
-        assertEquals(List.of("20"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+        assertEquals(List.of("20"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsString("available"));
     }
 
     @Test
@@ -231,14 +231,14 @@ abstract class CustodyCases {
         refused(409, "APPROVAL_NEEDED", second.post(path, Map.of("quantity", "9000", "reference", "large")));
         refused(409, "APPROVAL_NEEDED", second.post("/api/v1/admin/users/" + userId + "/deposit?asset=TWO", large));
         refused(409, "APPROVAL_NEEDED", operator.post(path, large));
-        assertEquals(List.of("100"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+        assertEquals(List.of("100"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsString("available"));
 
         ok(second.post(path, large));
         assertEquals(1, ok(operator.get("/api/v1/admin/audit?limit=1")).json().at("/0/before/approved_by").size());
         ok(operator.post(path, large));
         refused(409, "IDEMPOTENCY_MISMATCH", second.post("/api/v1/admin/users/" + userId + "/deposit?asset=TWO", large));
         refused(409, "IDEMPOTENCY_MISMATCH", operator.post(path, Map.of("quantity", "9000", "reference", "large")));
-        assertEquals(List.of("1000"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+        assertEquals(List.of("1000"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsString("available"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.BinaryClient;
 import io.bourse.gateway.testing.FixClient;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -290,7 +290,7 @@ abstract class DrainCases {
         try (WebSocketClient socket = socketSession(gateway.port());
             WebSocketClient stream = new WebSocketClient(gateway.port())) {
             final CompletableFuture<Void> drained = drain();
-            assertEquals("serverShutdown", socket.awaitReply().at("/event/e").asText());
+            assertEquals("serverShutdown", socket.awaitReply().at("/event/e").asString());
             IntStream.range(0, 5).forEach(i -> socket.send(message("order.place", SOCKET_ORDER)));
             assertEquals(1001, socket.awaitClose());
             assertEquals(1001, stream.awaitClose());
@@ -342,7 +342,7 @@ abstract class DrainCases {
     }
 
     private List<String> openOrders() {
-        return orders().findValuesAsText("client_order_id").stream().sorted().toList();
+        return orders().findValuesAsString("client_order_id").stream().sorted().toList();
     }
 
     private static void quote(final PolledClient maker, final long number) {

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.EventFeedClient;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -63,7 +63,7 @@ abstract class EventFeedCases {
 
         final List<JsonNode> events = readAll(viewer, cursor, 1_000);
         final JsonNode account = ofType(events, "ACCOUNT").getFirst();
-        assertEquals(seller.userId(), account.path("user_id").asText());
+        assertEquals(seller.userId(), account.path("user_id").asString());
         assertEquals(List.of("ACCEPTED FEA_FEQ SELL 7.5 3", "ACCEPTED FEA_FEQ BUY 8 2", "CANCELLED FEA_FEQ SELL 7.5 1"),
             texts(ofType(events, "ORDER"), "/order_change", "/market", "/side", "/price", "/remaining_quantity"));
         assertEquals(List.of("7.5 2 15 " + account.path("account_id") + " " + orderId + " SELL 1 BUY"),
@@ -76,8 +76,8 @@ abstract class EventFeedCases {
             final BigDecimal sum = ofType(events, "LEDGER").stream()
                 .filter(it -> it.get("account_id").equals(account.get("account_id")))
                 .filter(it -> it.get("asset").equals(balance.get("asset")))
-                .map(it -> new BigDecimal(it.path("available_change").asText())).reduce(BigDecimal.ZERO, BigDecimal::add);
-            assertEquals(0, sum.compareTo(new BigDecimal(balance.path("available").asText())), balance::toString);
+                .map(it -> new BigDecimal(it.path("available_change").asString())).reduce(BigDecimal.ZERO, BigDecimal::add);
+            assertEquals(0, sum.compareTo(new BigDecimal(balance.path("available").asString())), balance::toString);
         }
     }
 
@@ -92,7 +92,7 @@ abstract class EventFeedCases {
 
         assertEquals(events, readAll(other, cursor, 1));
         for (int i = 0; i < events.size(); i++) {
-            assertEquals(events.subList(i + 1, events.size()), readAll(other, events.get(i).path("cursor").asText(), 5));
+            assertEquals(events.subList(i + 1, events.size()), readAll(other, events.get(i).path("cursor").asString(), 5));
         }
         assertEquals(ofType(events, "TRADE"), new EventFeedClient(List.of(viewer), List.of("trade"), Duration.ofSeconds(20))
             .read(cursor, Duration.ZERO).events());
@@ -105,7 +105,7 @@ abstract class EventFeedCases {
         final CompletableFuture<RestClient.Answer> page = CompletableFuture.supplyAsync(() -> viewer.get(target));
         final String orderId = order(seller, "SELL", "1", "900").text("order_id");
 
-        assertEquals(orderId, ok(page.get(8, TimeUnit.SECONDS)).json().at("/events/0/order_id").asText());
+        assertEquals(orderId, ok(page.get(8, TimeUnit.SECONDS)).json().at("/events/0/order_id").asString());
     }
 
     @Test
@@ -165,7 +165,7 @@ abstract class EventFeedCases {
         final List<JsonNode> events = new ArrayList<>();
         JsonNode page = RestClient.JSON.createObjectNode().put("cursor", first);
         while (!page.path("is_current").asBoolean()) {
-            page = ok(reader.get(FEED + "?limit=" + limit + "&cursor=" + page.path("cursor").asText())).json();
+            page = ok(reader.get(FEED + "?limit=" + limit + "&cursor=" + page.path("cursor").asString())).json();
             assertTrue(page.path("events").size() <= limit);
             page.path("events").forEach(events::add);
         }
@@ -173,11 +173,11 @@ abstract class EventFeedCases {
     }
 
     private static List<JsonNode> ofType(final List<JsonNode> events, final String type) {
-        return events.stream().filter(it -> it.path("event_type").asText().equals(type)).toList();
+        return events.stream().filter(it -> it.path("event_type").asString().equals(type)).toList();
     }
 
     private static List<String> texts(final List<JsonNode> events, final String... pointers) {
         return events.stream()
-            .map(event -> Stream.of(pointers).map(it -> event.at(it).asText()).collect(Collectors.joining(" "))).toList();
+            .map(event -> Stream.of(pointers).map(it -> event.at(it).asString()).collect(Collectors.joining(" "))).toList();
     }
 }

@@ -230,7 +230,7 @@ class FixDeskTest {
             BinaryClient.assertFields("displayQuantity=0 quoteSetId=1", reader.await("OpenOrder"));
 
             final String rename = "symbol=DESKQUO&newQty=0.5&newClientOrderId=named&timestamp=" + System.currentTimeMillis() +
-                "&orderId=" + ok(user.get("/api/v1/orders")).json().at("/2/order_id").asText();
+                "&orderId=" + ok(user.get("/api/v1/orders")).json().at("/2/order_id").asString();
             assertEquals("-1106", user.send(user.request("PUT", "/api/v3/order/amend/keepPriority?" + rename + "&signature=" +
                 RestClient.sign(user.apiSecret(), rename), "").header("X-MBX-APIKEY", user.apiKey())).text("code"));
 
@@ -240,7 +240,7 @@ class FixDeskTest {
             maker.await("35=8 150=4 526=q-2");
             maker.await("35=b 117=end 297=4");
 
-            assertEquals(List.of("stays"), ok(user.get("/api/v1/orders")).json().findValuesAsText("client_order_id"));
+            assertEquals(List.of("stays"), ok(user.get("/api/v1/orders")).json().findValuesAsString("client_order_id"));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.BinaryClient;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import quickfix.Message;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -150,9 +150,10 @@ class FourDoorsTest {
         assertEquals(ends, stored);
         // The engine and PostgreSQL agree on the open orders, also in their labels and the time of their last change.
         final Map<String, JsonNode> rows = new HashMap<>();
-        ok(user.get("/api/v1/orders?status=all&limit=1000")).json().forEach(row -> rows.put(row.path("order_id").asText(), row));
+        ok(user.get("/api/v1/orders?status=all&limit=1000")).json()
+            .forEach(row -> rows.put(row.path("order_id").asString(), row));
         rows.values().forEach(row -> assertTrue(row.path("strategy_id").asLong() > 0 && row.path("strategy_type").asInt() == 7));
-        ok(user.get("/api/v1/orders")).json().forEach(open -> assertEquals(rows.get(open.path("order_id").asText()), open));
+        ok(user.get("/api/v1/orders")).json().forEach(open -> assertEquals(rows.get(open.path("order_id").asString()), open));
     }
 
     private static long units(final String text) {
@@ -190,9 +191,9 @@ class FourDoorsTest {
         }
 
         static State state(final JsonNode order) {
-            return FourDoorsTest.state(order.path("order_id").asLong(), units(order.path("executed_quantity").asText()),
-                units(order.path("remaining_quantity").asText("0")),
-                "CANCELLED".equals(order.path("order_status").asText("CANCELLED")));
+            return FourDoorsTest.state(order.path("order_id").asLong(), units(order.path("executed_quantity").asString()),
+                units(order.path("remaining_quantity").asString("0")),
+                "CANCELLED".equals(order.path("order_status").asString("CANCELLED")));
         }
 
         private static State answer(final Answer answer) {
@@ -221,17 +222,17 @@ class FourDoorsTest {
         public void read() throws Exception {
             final JsonNode report = socket.awaitStream("user");
             final long orderId = report.path("order_id").asLong();
-            final boolean isFill = "fill".equals(report.path("e").asText());
+            final boolean isFill = "fill".equals(report.path("e").asString());
             if (orderId != 0) {
-                final String name = report.path("client_order_id").asText();
-                if ("NEW".equals(report.path("order_status").asText())) {
+                final String name = report.path("client_order_id").asString();
+                if ("NEW".equals(report.path("order_status").asString())) {
                     checkLabels(Long.parseLong(name), report.path("strategy_id").asLong(), report.path("strategy_type").asLong());
                 }
                 final String before = clientOrderIds.put(orderId, name);
                 assertEquals(isFill ? before : name, name, report::toString);
-                final long quantity = units(report.path("quantity").asText("0"));
-                add(orderId, isFill ? quantity : 0, units(report.path("remaining_quantity").asText("" + quantity)),
-                    "CANCELLED".equals(report.path("order_status").asText()));
+                final long quantity = units(report.path("quantity").asString("0"));
+                add(orderId, isFill ? quantity : 0, units(report.path("remaining_quantity").asString("" + quantity)),
+                    "CANCELLED".equals(report.path("order_status").asString()));
             }
         }
     }
@@ -262,9 +263,9 @@ class FourDoorsTest {
 
         private static State of(
             final JsonNode order, final String id, final String total, final String done, final String status) {
-            final long executed = units(order.path(done).asText());
-            return state(order.path(id).asLong(), executed, units(order.path(total).asText()) - executed,
-                "CANCELED".equals(order.path(status).asText()));
+            final long executed = units(order.path(done).asString());
+            return state(order.path(id).asLong(), executed, units(order.path(total).asString()) - executed,
+                "CANCELED".equals(order.path(status).asString()));
         }
 
         @Override
@@ -286,8 +287,8 @@ class FourDoorsTest {
         @Override
         public void read() throws Exception {
             final JsonNode event = socket.awaitReply().path("event");
-            if ("executionReport".equals(event.path("e").asText())) {
-                if ("NEW".equals(event.path("x").asText())) {
+            if ("executionReport".equals(event.path("e").asString())) {
+                if ("NEW".equals(event.path("x").asString())) {
                     checkLabels(event.path("c").asLong(), event.path("j").asLong(), event.path("J").asLong());
                 }
                 reports.add(of(event, "i", "q", "z", "X"));

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
@@ -8,6 +7,7 @@ import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +62,8 @@ abstract class FrontEndCases {
             assertFields("price quantity filled_quantity order_id user_id side order_type order_status timestamp",
                 call("GET", "order", order));
             assertEquals(1, call("GET", "orders", user + "}").size());
-            assertEquals("Cancelled Order", call("DELETE", "order", order).path("status").asText());
-            assertEquals("Cancelled All Orders", call("DELETE", "orders", user + "}").path("status").asText());
+            assertEquals("Cancelled Order", call("DELETE", "order", order).path("status").asString());
+            assertEquals("Cancelled All Orders", call("DELETE", "orders", user + "}").path("status").asString());
         }
     }
 
@@ -101,13 +101,13 @@ abstract class FrontEndCases {
         user.post("/api/v1/user/transfer",
             Map.of("asset", "USDC", "quantity", "5", "idempotency_key", "b", "to_user_id", payee.userId())).ok();
         final JsonNode page = user.get("/api/v1/user/transfers?limit=3").ok().json();
-        assertEquals(List.of("TRANSFER_OUT", "WITHDRAWAL", "DEPOSIT"), page.findValuesAsText("transfer_type"));
-        assertEquals(List.of("SETTLED", "PENDING", "SETTLED"), page.findValuesAsText("transfer_status"));
-        assertEquals(List.of("5", "7", "100000"), page.findValuesAsText("quantity"));
+        assertEquals(List.of("TRANSFER_OUT", "WITHDRAWAL", "DEPOSIT"), page.findValuesAsString("transfer_type"));
+        assertEquals(List.of("SETTLED", "PENDING", "SETTLED"), page.findValuesAsString("transfer_status"));
+        assertEquals(List.of("5", "7", "100000"), page.findValuesAsString("quantity"));
         assertEquals(page.path(1),
-            user.get("/api/v1/user/transfers?before=" + page.path(0).path("transfer_id").asText()).json().path(0));
+            user.get("/api/v1/user/transfers?before=" + page.path(0).path("transfer_id").asString()).json().path(0));
         assertEquals(List.of("TRANSFER_IN", "DEPOSIT"),
-            payee.get("/api/v1/user/transfers?limit=2").json().findValuesAsText("transfer_type"));
+            payee.get("/api/v1/user/transfers?limit=2").json().findValuesAsString("transfer_type"));
     }
 
     @Test
@@ -115,7 +115,7 @@ abstract class FrontEndCases {
         final Gateway stopping = exchange.gateway(3);
         try (WebSocketClient socket = new WebSocketClient(stopping.port(), "/ws-api/v3")) {
             stopping.close();
-            assertEquals("serverShutdown", socket.awaitReply().path("event").path("e").asText());
+            assertEquals("serverShutdown", socket.awaitReply().path("event").path("e").asString());
             assertEquals(1001, socket.awaitClose());
         }
     }

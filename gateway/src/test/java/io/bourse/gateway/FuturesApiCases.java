@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.testing.FuturesStream;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -104,7 +104,7 @@ abstract class FuturesApiCases {
             final JsonNode before = top.awaitStream(depth + "5");
             call("POST v1/order", BID);
             assertEquals(before.findValue("u"), top.awaitStream(depth + "5").findValue("pu"));
-            assertEquals("depthUpdate", changes.awaitStream(depth + "@0ms").findValue("e").asText());
+            assertEquals("depthUpdate", changes.awaitStream(depth + "@0ms").findValue("e").asString());
         }
     }
 
@@ -117,7 +117,7 @@ abstract class FuturesApiCases {
         call("POST v1/countdownCancelAll", "countdownTime=50");
 
         TestExchange.await(() -> call("GET v1/openOrders", "").isEmpty());
-        assertEquals(List.of("990"), call("GET v1/openAlgoOrders", "").findValuesAsText("triggerPrice"));
+        assertEquals(List.of("990"), call("GET v1/openAlgoOrders", "").findValuesAsString("triggerPrice"));
     }
 
     @Test
@@ -128,7 +128,7 @@ abstract class FuturesApiCases {
         final JsonNode position = call("GET v3/positionRisk", "").get(0);
 
         assertEquals(sale.get("updateTime"), position.get("updateTime"));
-        assertEquals("1012.99", position.get("breakEvenPrice").asText(), "fees of 4 and 1.98, and a loss of 20, over 2 lots");
+        assertEquals("1012.99", position.get("breakEvenPrice").asString(), "fees of 4 and 1.98, and a loss of 20, over 2 lots");
     }
 
     @Test
@@ -144,8 +144,8 @@ abstract class FuturesApiCases {
         call("POST v1/order", "side=SELL&type=MARKET&quantity=2");
 
         final JsonNode stops = call("GET v1/allAlgoOrders", "");
-        assertEquals(List.of("CANCELED", "CANCELED"), stops.findValuesAsText("algoStatus"));
-        assertEquals(List.of("GTE_GTC", "GTE_GTC"), stops.findValuesAsText("timeInForce"));
+        assertEquals(List.of("CANCELED", "CANCELED"), stops.findValuesAsString("algoStatus"));
+        assertEquals(List.of("GTE_GTC", "GTE_GTC"), stops.findValuesAsString("timeInForce"));
     }
 
     @Test
@@ -158,8 +158,8 @@ abstract class FuturesApiCases {
         call("POST v1/order", "side=SELL&type=LIMIT&quantity=11&price=900");
 
         final JsonNode stops = call("GET v1/allAlgoOrders", "");
-        assertEquals(List.of("true", "false"), stops.findValuesAsText("priceProtect"));
-        assertEquals(List.of("NEW", "TRIGGERED"), stops.findValuesAsText("algoStatus"));
+        assertEquals(List.of("true", "false"), stops.findValuesAsString("priceProtect"));
+        assertEquals(List.of("NEW", "TRIGGERED"), stops.findValuesAsString("algoStatus"));
     }
 
     @Test
@@ -223,7 +223,7 @@ abstract class FuturesApiCases {
         for (final String field : fields.split(" ")) {
             final String name = field.split("=")[0];
             assertTrue(event.hasNonNull(name), () -> name + " is missing in " + event);
-            assertEquals(field, field.equals(name) ? name : name + "=" + event.get(name).asText());
+            assertEquals(field, field.equals(name) ? name : name + "=" + event.get(name).asString());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.bourse.client.rest.RestClient;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -85,8 +85,8 @@ class GatewayTest {
 
     private static String balance(final RestClient user, final String asset) throws Exception {
         for (final JsonNode balance : ok(user.get("/api/v1/user/balances")).json()) {
-            if (asset.equals(balance.path("asset").asText())) {
-                return balance.path("available").asText() + "/" + balance.path("locked").asText();
+            if (asset.equals(balance.path("asset").asString())) {
+                return balance.path("available").asString() + "/" + balance.path("locked").asString();
             }
         }
         return "0/0";
@@ -107,16 +107,16 @@ class GatewayTest {
             "\",\"side\":\"BUY\",\"price\":10.5,\"quantity\":2,\"client_order_id\":\"mine-1\"}"));
         assertEquals("FILLED", taken.text("order_status"));
         assertEquals("2", taken.text("executed_quantity"));
-        assertEquals("10", taken.json().path("fills").path(0).path("price").asText());
-        assertEquals("0.002", taken.json().path("fills").path(0).path("fee").asText());
+        assertEquals("10", taken.json().path("fills").path(0).path("price").asString());
+        assertEquals("0.002", taken.json().path("fills").path(0).path("fee").asString());
         assertEquals("mine-1", taken.text("client_order_id"));
         assertEquals("999980/0", balance(buyer, "QQQ"));
         assertEquals("10001.998/0", balance(buyer, "AAA"));
         assertEquals("9995/3", balance(seller, "AAA"));
 
         final JsonNode open = ok(seller.get("/api/v1/order?order_id=" + makerId)).json();
-        assertEquals("PARTIALLY_FILLED", open.path("order_status").asText());
-        assertEquals("2", open.path("filled_quantity").asText());
+        assertEquals("PARTIALLY_FILLED", open.path("order_status").asString());
+        assertEquals("2", open.path("filled_quantity").asString());
         final Answer past = ok(buyer.get("/api/v1/order?order_id=" + taken.text("order_id")));
         assertEquals("FILLED", past.text("order_status"));
         assertEquals("10.5", past.text("price"));
@@ -127,15 +127,15 @@ class GatewayTest {
 
         TestExchange.await(() -> ok(anybody.get("/api/v1/trades?symbol=" + market)).json().size() == 1);
         final JsonNode trade = anybody.get("/api/v1/trades?symbol=" + market).json().path(0);
-        assertEquals("10", trade.path("price").asText());
+        assertEquals("10", trade.path("price").asString());
         assertTrue(!trade.has("user_id") && !trade.has("account_id"), trade.toString());
         assertEquals(1, ok(anybody.get("/api/v1/trades?symbol=" + market + "&before=2")).json().size());
-        TestExchange.await(() -> "3".equals(ok(anybody.get("/api/v1/depth?symbol=" + market)).json().at("/asks/0/1").asText()));
+        TestExchange.await(() -> "3".equals(ok(anybody.get("/api/v1/depth?symbol=" + market)).json().at("/asks/0/1").asString()));
         TestExchange.await(() -> ok(anybody.get("/api/v1/klines?symbol=" + market)).json().size() > 0);
         for (final Map.Entry<String, Long> interval : Map.of("1m", 60_000L, "1min", 60_000L, "1M", 28L * 86_400_000).entrySet()) {
             final JsonNode bar =
                 anybody.get("/api/v1/klines?interval=" + interval.getKey() + "&symbol=" + market).json().path(0);
-            assertEquals("2", bar.path("volume").asText());
+            assertEquals("2", bar.path("volume").asString());
             final long lengthMs = bar.path("end").asLong() - bar.path("start").asLong();
             assertTrue(lengthMs >= interval.getValue() && lengthMs < 2 * interval.getValue(), interval + ": " + bar);
         }
@@ -168,8 +168,8 @@ class GatewayTest {
         final JsonNode own = ok(buyer.get("/api/v1/user/trades?limit=2&before=20&market=" + market)).json();
         assertEquals(2, own.size());
         assertEquals(19, own.path(0).path("trade_id").asInt());
-        assertEquals("0.001 AAA", own.path(0).path("fee").asText() + " " + own.path(0).path("fee_asset").asText());
-        assertEquals("SELL", ok(seller.get("/api/v1/user/trades?market=" + market)).json().path(0).path("side").asText());
+        assertEquals("0.001 AAA", own.path(0).path("fee").asString() + " " + own.path(0).path("fee_asset").asString());
+        assertEquals("SELL", ok(seller.get("/api/v1/user/trades?market=" + market)).json().path(0).path("side").asString());
         assertEquals(0, ok(anybody.newUser().get("/api/v1/user/trades?market=" + market)).json().size());
     }
 
@@ -198,7 +198,7 @@ class GatewayTest {
     private static JsonNode market(final String symbol) throws Exception {
         TestExchange.await(() -> ok(anybody.get("/api/v1/markets")).body().contains('"' + symbol + '"'));
         for (final JsonNode market : anybody.get("/api/v1/markets").json()) {
-            if (symbol.equals(market.path("symbol").asText())) {
+            if (symbol.equals(market.path("symbol").asString())) {
                 return market;
             }
         }
@@ -388,12 +388,12 @@ class GatewayTest {
     void shouldTellMarketsAssetsTimeAndHealth() throws Exception {
         market();
         final JsonNode markets = ok(anybody.get("/api/v1/markets")).json();
-        assertEquals("0.01", markets.path(0).path("tick_size").asText());
-        assertEquals("TRADING", markets.path(0).path("state").asText());
+        assertEquals("0.01", markets.path(0).path("tick_size").asString());
+        assertEquals("TRADING", markets.path(0).path("state").asString());
         assertEquals(2, ok(anybody.get("/api/v1/assets")).json().size());
         assertTrue(Math.abs(ok(anybody.get("/api/v1/time")).json().path("server_time").asLong() -
             System.currentTimeMillis()) < 10_000);
-        TestExchange.await(() -> "fresh".equals(anybody.get("/api/v1/health").json().at("/persistence/status").asText()));
+        TestExchange.await(() -> "fresh".equals(anybody.get("/api/v1/health").json().at("/persistence/status").asString()));
         TestExchange.await(() -> markets.size() == ok(anybody.get("/api/v1/tickers")).json().size());
         refused(400, "UNKNOWN_INTERVAL", anybody.get("/api/v1/klines?symbol=M1_QQQ&interval=7m"));
     }
@@ -419,7 +419,7 @@ class GatewayTest {
             final BookReader book = new BookReader();
             socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"depth." + market + "\",\"trade." + market +
                 "\"],\"id\":\"a\"}");
-            assertEquals("a", socket.awaitReply().path("id").asText());
+            assertEquals("a", socket.awaitReply().path("id").asString());
             final JsonNode snapshot = ok(anybody.get("/api/v1/depth?symbol=" + market)).json();
             book.snapshot(snapshot);
             for (int i = 0; i < 20; i++) {
@@ -460,7 +460,7 @@ class GatewayTest {
     }
 
     private static long awaitLastUpdateId(final String market, final int bestBid) throws Exception {
-        TestExchange.await(() -> anybody.get("/api/v1/depth?symbol=" + market).json().path("bids").path(0).path(0).asText()
+        TestExchange.await(() -> anybody.get("/api/v1/depth?symbol=" + market).json().path("bids").path(0).path(0).asString()
             .equals(Integer.toString(bestBid)));
         return anybody.get("/api/v1/depth?symbol=" + market).json().path("lastUpdateId").asLong();
     }
@@ -471,7 +471,7 @@ class GatewayTest {
         final RestClient user = anybody.newUser();
         try (WebSocketClient socket = new WebSocketClient(exchange.port())) {
             socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"user\"],\"id\":1}");
-            assertEquals("NOT_AUTHENTICATED", socket.awaitReply().path("error").path("code").asText());
+            assertEquals("NOT_AUTHENTICATED", socket.awaitReply().path("error").path("code").asString());
             final long nowMs = System.currentTimeMillis();
             socket.send("{\"method\":\"AUTH\",\"params\":{\"api_key\":\"" + user.apiKey() + "\",\"timestamp\":" + nowMs +
                 ",\"signature\":\"" + RestClient.sign(user.apiSecret(), nowMs + "\nGET\n/ws\n") + "\"},\"id\":2}");
@@ -489,7 +489,7 @@ class GatewayTest {
             final List<String> kinds = new ArrayList<>();
             while (!kinds.contains("CANCELLED")) {
                 final JsonNode report = socket.awaitStream("user");
-                kinds.add(report.path(report.path("e").asText().equals("order") ? "order_status" : "e").asText());
+                kinds.add(report.path(report.path("e").asString().equals("order") ? "order_status" : "e").asString());
             }
             kinds.removeIf("balance"::equals);
             assertEquals(List.of("NEW", "fill", "CANCELLED"), kinds);
@@ -548,7 +548,7 @@ class GatewayTest {
             assertEquals("{\"result\":null,\"id\":1}", client.awaitReply().toString());
             client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"trade." + market + "\",\"depth.NO_SUCH\"],\"id\":2}");
             // This gateway has never reached the cluster, so it cannot know that Redis has every market.
-            assertEquals("MARKET_DATA_UNAVAILABLE", client.awaitReply().path("error").path("code").asText());
+            assertEquals("MARKET_DATA_UNAVAILABLE", client.awaitReply().path("error").path("code").asString());
             client.send("{\"method\":\"LIST\",\"id\":3}");
             assertEquals("{\"result\":[\"depth." + market + "\"],\"id\":3}", client.awaitReply().toString());
         }

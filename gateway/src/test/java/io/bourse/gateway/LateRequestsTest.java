@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.client.trading.TradingClient;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +101,7 @@ class LateRequestsTest {
 
         final Answer answer = send(method, path, body + ",'deadline':" + (System.currentTimeMillis() - 1));
 
-        assertEquals(List.of("DEADLINE_EXCEEDED"), answer.json().findValuesAsText("code").stream().distinct().toList());
+        assertEquals(List.of("DEADLINE_EXCEEDED"), answer.json().findValuesAsString("code").stream().distinct().toList());
         assertEquals(before, ordersAndBalances());
     }
 
@@ -126,7 +126,7 @@ class LateRequestsTest {
                 .at("/error/code").asInt());
             assertTrue(call(socket, "order.status", late + "'origClientOrderId':'none'").path("asOf").asLong() >= nowMs);
             assertEquals("CANCELED",
-                call(socket, "order.cancel", late + "'origClientOrderId':'1'").at("/result/status").asText());
+                call(socket, "order.cancel", late + "'origClientOrderId':'1'").at("/result/status").asString());
         }
     }
 

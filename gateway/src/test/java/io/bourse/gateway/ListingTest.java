@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -132,7 +132,7 @@ class ListingTest {
         ok(seller.post("/api/v1/order", Map.of("market", "NEW_BTC", "side", "SELL", "price", "2", "quantity", "1")));
         ok(seller.delete("/api/v1/orders"));
         assertRefused("INVALID_STATE", "DELISTED", operator.delete(MARKETS + "/NEW_BTC"));
-        assertEquals(List.of("1.000000001"), ok(seller.get("/api/v1/user/transfers")).json().findValuesAsText("quantity"));
+        assertEquals(List.of("1.000000001"), ok(seller.get("/api/v1/user/transfers")).json().findValuesAsString("quantity"));
         assertEquals(List.of(), exchange.tablesThatARebuildChanges());
     }
 
@@ -161,8 +161,8 @@ class ListingTest {
 
     private static BigDecimal available(final RestClient user, final String asset) {
         for (final JsonNode balance : ok(user.get("/api/v1/user/balances")).json()) {
-            if (balance.path("asset").asText().equals(asset)) {
-                return new BigDecimal(balance.path("available").asText());
+            if (balance.path("asset").asString().equals(asset)) {
+                return new BigDecimal(balance.path("available").asString());
             }
         }
         return BigDecimal.ZERO;

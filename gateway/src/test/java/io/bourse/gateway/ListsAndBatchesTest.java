@@ -116,7 +116,7 @@ class ListsAndBatchesTest {
 
         final Map<String, String> labels = new TreeMap<>();
         ok(user.get("/api/v1/orders?status=all")).json().forEach(order -> labels.put(
-            order.path("client_order_id").asText(),
+            order.path("client_order_id").asString(),
             order.path("strategy_id").asInt() + "/" + order.path("strategy_type").asInt()));
         assertEquals("{a=1/0, b=3/0, buy=0/0, sell=0/2}", labels.toString());
         assertEquals(409, user.post("/api/v1/order", Map.of("market", market, "side", "BUY", "price", "91", "quantity", "1",

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ class LostStoresTest {
 
         String balance() {
             final JsonNode coin = ok(key.get(BALANCES)).json().path(0);
-            return coin.path("available").asText() + "+" + coin.path("locked").asText();
+            return coin.path("available").asString() + "+" + coin.path("locked").asString();
         }
     }
 
@@ -87,7 +87,7 @@ class LostStoresTest {
     void shouldSettleOnceAfterAFailoverToAStandbyThatLacksTheWithdrawal() throws Exception {
         final Customer paid = Customer.signUp("paid");
         final String rejected = ok(paid.withdraw("5")).text("withdrawal_id");
-        assertTrue(ok(operator.get(WITHDRAWALS)).json().findValuesAsText("withdrawal_id").contains(rejected));
+        assertTrue(ok(operator.get(WITHDRAWALS)).json().findValuesAsString("withdrawal_id").contains(rejected));
         final String standby = exchange.copyDatabase();
         ok(operator.post(WITHDRAWALS + "/" + rejected, Map.of("outcome", "reject")));
         TestExchange.await(() -> paid.withdraw("100").status() == 200);
@@ -175,7 +175,7 @@ class LostStoresTest {
 
         assertEquals("100+0", lucky.balance());
         assertEquals(List.of("CORRECTION_DEBIT", "DEPOSIT"),
-            ok(lucky.key.get("/api/v1/user/transfers")).json().findValuesAsText("transfer_type"));
+            ok(lucky.key.get("/api/v1/user/transfers")).json().findValuesAsString("transfer_type"));
         assertEquals(2, ok(operator.get("/api/v1/admin/corrections")).json().path(0).path("approved_by").size());
         assertEquals("true", ok(operator.get("/api/v1/admin/totals?asset=COIN")).text("is_balanced"));
     }

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.BinaryClient;
 import io.bourse.gateway.testing.RawFixClient;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import quickfix.Message;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Map;
@@ -97,7 +97,7 @@ abstract class MakerCases {
         restQuotes("99", "1", "99", "101");
 
         final JsonNode rejected = restQuotes(price, quantity, "90", "92").path("rejected");
-        assertEquals(code, String.join(" ", rejected.findValuesAsText("code")));
+        assertEquals(code, String.join(" ", rejected.findValuesAsString("code")));
         assertEquals(List.of("90", "92", "92"), openPrices());
         ok(user.delete("/api/v1/orders"));
     }
@@ -159,7 +159,7 @@ abstract class MakerCases {
             ok(taker.post("/api/v1/order", Map.of("market", "MKB_MKQ", "side", "SELL", "price", "50", "quantity", "1")));
 
             final JsonNode fill = stream.awaitStream(listenKey);
-            assertEquals("TRADE FILLED", fill.findPath("x").asText() + " " + fill.findPath("X").asText());
+            assertEquals("TRADE FILLED", fill.findPath("x").asString() + " " + fill.findPath("X").asString());
         } finally {
             ok(user.delete("/api/v1/orders"));
         }
@@ -356,7 +356,7 @@ abstract class MakerCases {
     }
 
     private List<String> openPrices() {
-        return ok(user.get("/api/v1/orders")).json().findValuesAsText("price").stream()
+        return ok(user.get("/api/v1/orders")).json().findValuesAsString("price").stream()
             .map(price -> price.replaceAll("\\.0+$", "")).sorted().toList();
     }
 }

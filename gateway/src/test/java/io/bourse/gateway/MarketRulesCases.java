@@ -1,7 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.BinaryClient;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -323,7 +323,7 @@ abstract class MarketRulesCases {
 
     private JsonNode listed() throws Exception {
         return ok(anybody.get("/api/v1/markets")).json().valueStream()
-            .filter(each -> market.equals(each.path("symbol").asText())).findFirst().orElse(MissingNode.getInstance());
+            .filter(each -> market.equals(each.path("symbol").asString())).findFirst().orElse(MissingNode.getInstance());
     }
 
     private static JsonNode show(final RestClient owner, final Answer entered) throws Exception {
@@ -345,11 +345,11 @@ abstract class MarketRulesCases {
     }
 
     private static boolean has(final String pairs, final JsonNode json) {
-        return fields(pairs).entrySet().stream().allMatch(field -> json.path(field.getKey()).asText().equals(field.getValue()));
+        return fields(pairs).entrySet().stream().allMatch(field -> json.path(field.getKey()).asString().equals(field.getValue()));
     }
 
     private static void assertFields(final String pairs, final JsonNode json) {
-        fields(pairs).forEach((name, value) -> assertEquals(value, json.path(name).asText(), name + " of " + json));
+        fields(pairs).forEach((name, value) -> assertEquals(value, json.path(name).asString(), name + " of " + json));
     }
 
     private static void refused(final int status, final String code, final Answer answer) throws Exception {

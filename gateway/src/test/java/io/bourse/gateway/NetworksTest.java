@@ -1,11 +1,11 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Map;
@@ -52,14 +52,14 @@ class NetworksTest {
                         "reference", "t1:0", "address", "r1", "transaction_id", "t1", "confirmations", 1, "deposit_status",
                         status,
                         "timestamp", 1)).ok();
-                    assertEquals(status, awaitReport(socket, "deposit").path("deposit_status").asText());
+                    assertEquals(status, awaitReport(socket, "deposit").path("deposit_status").asString());
                 }
                 withdraw(user, wallet);
                 for (final String status : List.of("WAITING", "PAYING", "SETTLED")) {
-                    assertEquals(status, awaitReport(socket, "withdrawal").path("withdrawal_status").asText());
+                    assertEquals(status, awaitReport(socket, "withdrawal").path("withdrawal_status").asString());
                 }
             }
-            assertEquals("t2", user.get("/api/v1/user/withdrawals").ok().json().at("/0/transaction_id").asText());
+            assertEquals("t2", user.get("/api/v1/user/withdrawals").ok().json().at("/0/transaction_id").asString());
         }
     }
 
@@ -98,7 +98,8 @@ class NetworksTest {
                 List.of(Map.of("problem", "odd")), "waits", List.of(Map.of("withdrawal_id", id, "wait_reason", "FUNDS")))).ok();
             final JsonNode shown = operator.get("/api/v1/admin/wallets").ok().json().get(0);
             assertEquals(List.of("DEGRADED", "odd", "FUNDS"),
-                Stream.of("/network_state", "/problems/0", "/waits/0/wait_reason").map(path -> shown.at(path).asText()).toList());
+                Stream.of("/network_state", "/problems/0", "/waits/0/wait_reason").map(path -> shown.at(path).asString())
+                    .toList());
             operator.post(TAGGED + "/pause", Map.of()).ok();
             assertFalse(anybody.get("/api/v1/networks").ok().json().at("/0/is_open").asBoolean());
             operator.post("/api/v1/admin/withdrawals/" + id + "/transactions", Map.of("transaction_id", "t", "slot", "1"))
@@ -122,7 +123,7 @@ class NetworksTest {
             Map.of("asset", "XRP", "address_id", addressId, "quantity", quantity, "idempotency_key", quantity));
         ask.apply("2.25").refused(400);
         final String path = "/api/v1/admin/withdrawals/" + ask.apply("4").ok().text("withdrawal_id");
-        assertEquals("7", wallet.get(TAGGED + "/withdrawals").ok().json().at("/withdrawals/0/memo").asText());
+        assertEquals("7", wallet.get(TAGGED + "/withdrawals").ok().json().at("/withdrawals/0/memo").asString());
         wallet.post(path + "/transactions", Map.of("transaction_id", "t2", "slot", "1")).ok();
         // A second wallet must not broadcast its own.
         wallet.post(path + "/transactions", Map.of("transaction_id", "t3", "slot", "2")).refused(409);
@@ -131,7 +132,7 @@ class NetworksTest {
 
     private static JsonNode awaitReport(final WebSocketClient socket, final String kind) throws InterruptedException {
         JsonNode report = socket.awaitStream("user");
-        while (!report.path("e").asText().equals(kind)) {
+        while (!report.path("e").asString().equals(kind)) {
             report = socket.awaitStream("user");
         }
         return report;

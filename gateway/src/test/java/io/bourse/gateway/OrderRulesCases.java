@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
@@ -8,6 +7,7 @@ import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -71,8 +71,8 @@ abstract class OrderRulesCases {
 
     private static String balance(final RestClient user, final String asset) throws Exception {
         for (final JsonNode balance : ok(user.get("/api/v1/user/balances")).json()) {
-            if (asset.equals(balance.path("asset").asText())) {
-                return balance.path("available").asText() + "/" + balance.path("locked").asText();
+            if (asset.equals(balance.path("asset").asString())) {
+                return balance.path("available").asString() + "/" + balance.path("locked").asString();
             }
         }
         return "0/0";
@@ -97,20 +97,20 @@ abstract class OrderRulesCases {
         final JsonNode entered =
             ok(owner.post("/api/v1/orders", fields("market", market, "orders", orders))).json().path("orders");
         assertEquals(100, entered.size());
-        assertEquals("INVALID_PRICE", entered.path(7).path("code").asText());
+        assertEquals("INVALID_PRICE", entered.path(7).path("code").asString());
         final List<Map<String, Object>> ids = new ArrayList<>();
         long lastId = 0;
         for (final JsonNode order : entered) {
             if (order.has("order_id")) {
                 assertTrue(order.path("order_id").asLong() > lastId, "in their order: " + entered);
                 lastId = order.path("order_id").asLong();
-                ids.add(fields("order_id", order.path("order_id").asText()));
+                ids.add(fields("order_id", order.path("order_id").asString()));
             }
         }
         assertEquals(99, ids.size());
         ids.set(5, fields("order_id", "999999999"));
         final JsonNode cancelled = ok(owner.post("/api/v1/orders/cancel", fields("orders", ids))).json().path("orders");
-        assertEquals("UNKNOWN_ORDER", cancelled.path(5).path("code").asText());
+        assertEquals("UNKNOWN_ORDER", cancelled.path(5).path("code").asString());
         assertEquals(1, ok(owner.get("/api/v1/orders")).json().size());
 
         orders.add(orders.getFirst());
@@ -153,7 +153,7 @@ abstract class OrderRulesCases {
             fields("market", market, "list_type", "OTOCO", "orders", List.of(entry, profit, stop));
         final String before = balance(owner, "RRR");
         final JsonNode list = ok(owner.post("/api/v1/order/list", bracket)).json();
-        final String profitId = list.path("orders").path(1).path("order_id").asText();
+        final String profitId = list.path("orders").path(1).path("order_id").asString();
         assertEquals(3, list.path("orders").size(), list.toString());
         assertTrue(show(owner, profitId).path("is_pending").asBoolean());
         assertEquals(list.path("order_list_id"), show(owner, profitId).path("order_list_id"));
@@ -163,8 +163,8 @@ abstract class OrderRulesCases {
         assertFalse(show(owner, profitId).path("is_pending").asBoolean());
         assertEquals("2", balance(owner, "RRR").split("/")[1], "locked once for both exits");
         ok(order(other, market, "BUY", "price", "110", "quantity", "2"));
-        final JsonNode unused = show(owner, list.path("orders").path(2).path("order_id").asText());
-        assertEquals("EXPIRED ORDER_LIST", unused.path("order_status").asText() + ' ' + unused.path("close_reason").asText());
+        final JsonNode unused = show(owner, list.path("orders").path(2).path("order_id").asString());
+        assertEquals("EXPIRED ORDER_LIST", unused.path("order_status").asString() + ' ' + unused.path("close_reason").asString());
 
         refused(400, "INVALID_ORDER_LIST", owner.post("/api/v1/order/list", fields(bracket, "list_type", "OCO")));
         refused(400, "INVALID_ORDER_LIST", owner.post("/api/v1/order/list", fields(bracket, "list_type", "BEST")));
@@ -175,7 +175,7 @@ abstract class OrderRulesCases {
         refused(400, "BAD_TYPE", owner.post("/api/v1/order/list", fields(bracket, "orders", "all")));
         refused(400, "BAD_TYPE", owner.post("/api/v1/order/list", fields(bracket, "orders", List.of(1, 2, 3))));
         refused(400, "MISSING_FIELD", owner.post("/api/v1/order/list", fields("market", market, "list_type", "OCO")));
-        refused(404, "UNKNOWN_ORDER", owner.delete("/api/v1/order/list?order_list_id=" + list.path("order_list_id").asText()));
+        refused(404, "UNKNOWN_ORDER", owner.delete("/api/v1/order/list?order_list_id=" + list.path("order_list_id").asString()));
         final String open = ok(owner.post("/api/v1/order/list", bracket)).text("order_list_id");
         assertEquals(3, ok(owner.delete("/api/v1/order/list?order_list_id=" + open)).json().path("count").asInt());
     }
@@ -192,7 +192,7 @@ abstract class OrderRulesCases {
         assertEquals("NEW", parked.text("order_status"));
         assertEquals("STOP_LOSS_LIMIT", parked.text("order_type"));
         final String id = parked.text("order_id");
-        assertEquals("110", show(owner, id).path("stop_price").asText());
+        assertEquals("110", show(owner, id).path("stop_price").asString());
         assertEquals("999880/120", balance(owner, "QQQ"));
         assertEquals(0, ok(anybody.get("/api/v1/depth?symbol=" + market)).json().path("bids").size());
         refused(409, "ORDER_NOT_AMENDABLE",
@@ -203,9 +203,9 @@ abstract class OrderRulesCases {
         final JsonNode taken = ok(order(buyer, market, "BUY", "price", "110", "quantity", "1")).json();
         assertEquals(1, taken.path("fills").size(), "only its own: " + taken);
         final JsonNode filled = show(owner, id);
-        assertEquals("FILLED", filled.path("order_status").asText());
-        assertEquals("1", filled.path("filled_quantity").asText());
-        assertEquals("111", filled.path("filled_quote_quantity").asText());
+        assertEquals("FILLED", filled.path("order_status").asString());
+        assertEquals("1", filled.path("filled_quantity").asString());
+        assertEquals("111", filled.path("filled_quote_quantity").asString());
         assertTrue(filled.path("triggered").asLong() > 0, filled.toString());
         refused(422, "WOULD_TRIGGER_IMMEDIATELY",
             order(owner, market, "BUY", "type", "STOP_LOSS", "stop_price", "50", "quantity", "1"));
@@ -221,20 +221,20 @@ abstract class OrderRulesCases {
         final String trailing = ok(order(user, market, "SELL", "type", "STOP_LOSS", "trailing_delta", 100, "quantity", "1"))
             .text("order_id");
         assertEquals(100, show(user, trailing).path("trailing_delta").asInt());
-        assertEquals("99", show(user, trailing).path("stop_price").asText());
+        assertEquals("99", show(user, trailing).path("stop_price").asString());
 
         final String iceberg = ok(order(user, market, "SELL", "price", "105", "quantity", "10", "display_quantity", "2",
             "stp_mode", "DECREMENT")).text("order_id");
         final JsonNode shown = show(user, iceberg);
-        assertEquals("2", shown.path("display_quantity").asText());
-        assertEquals("DECREMENT", shown.path("stp_mode").asText());
+        assertEquals("2", shown.path("display_quantity").asString());
+        assertEquals("DECREMENT", shown.path("stp_mode").asString());
         assertFalse(shown.has("stop_price"), shown.toString());
         TestExchange.await(() -> "2".equals(ok(anybody.get("/api/v1/depth?symbol=" + market)).json().path("asks").path(0)
-            .path(1).asText()));
+            .path(1).asString()));
         final Answer taken = ok(order(anybody.newUser(), market, "BUY", "price", "105", "quantity", "3"));
         assertEquals("FILLED", taken.text("order_status"));
         TestExchange.await(() -> "1".equals(ok(anybody.get("/api/v1/depth?symbol=" + market)).json().path("asks").path(0)
-            .path(1).asText()));
+            .path(1).asString()));
         assertEquals(2, ok(user.get("/api/v1/orders?market=" + market)).json().size());
         assertEquals(0, ok(user.delete("/api/v1/orders?side=BUY&market=" + market)).json().path("count").asInt());
         assertEquals(2, ok(user.delete("/api/v1/orders?side=SELL&market=" + market)).json().path("count").asInt());
@@ -250,7 +250,7 @@ abstract class OrderRulesCases {
         final Answer killed =
             ok(order(taker, market, "BUY", "price", "10", "quantity", "2", "time_in_force", "FOK", "client_order_id", "fok"));
         assertEquals("EXPIRED", killed.text("order_status"));
-        assertEquals("FILL_OR_KILL", show(taker, killed.text("order_id")).path("close_reason").asText());
+        assertEquals("FILL_OR_KILL", show(taker, killed.text("order_id")).path("close_reason").asString());
         refused(422, "POST_ONLY_WOULD_CROSS",
             order(taker, market, "BUY", "type", "LIMIT_MAKER", "price", "10", "quantity", "1"));
         assertEquals("NEW", ok(order(taker, market, "BUY", "type", "LIMIT_MAKER", "price", "9", "quantity", "1"))
@@ -260,15 +260,15 @@ abstract class OrderRulesCases {
         final String id = ok(order(taker, market, "BUY", "price", "8", "quantity", "1", "time_in_force", "GTD",
             "expire_time", expireMs)).text("order_id");
         assertEquals(expireMs, show(taker, id).path("expire_time").asLong());
-        TestExchange.await(() -> "EXPIRED".equals(show(taker, id).path("order_status").asText()));
-        assertEquals("EXPIRY_TIME", show(taker, id).path("close_reason").asText());
+        TestExchange.await(() -> "EXPIRED".equals(show(taker, id).path("order_status").asString()));
+        assertEquals("EXPIRY_TIME", show(taker, id).path("close_reason").asString());
         refused(400, "INVALID_EXPIRY", order(taker, market, "BUY", "price", "8", "quantity", "1", "time_in_force", "GTD",
             "expire_time", 1));
 
         final String day = ok(order(taker, market, "BUY", "price", "8", "quantity", "1", "time_in_force", "DAY"))
             .text("order_id");
         ok(exchange.operator().post("/api/v1/admin/markets/" + market + "/state", Map.of("state", "CLOSED")));
-        TestExchange.await(() -> "SESSION_END".equals(show(taker, day).path("close_reason").asText()));
+        TestExchange.await(() -> "SESSION_END".equals(show(taker, day).path("close_reason").asString()));
     }
 
     @Test
@@ -280,11 +280,11 @@ abstract class OrderRulesCases {
             ok(order(user, market, "BUY", "price", "10", "quantity", "2", "stp_mode", "EXPIRE_TAKER"));
         assertEquals("EXPIRED_IN_MATCH", taker.text("order_status"));
         final JsonNode past = show(user, taker.text("order_id"));
-        assertEquals("EXPIRED_IN_MATCH", past.path("order_status").asText());
-        assertEquals("2", past.path("prevented_quantity").asText());
+        assertEquals("EXPIRED_IN_MATCH", past.path("order_status").asString());
+        assertEquals("2", past.path("prevented_quantity").asString());
         ok(order(user, market, "BUY", "price", "10", "quantity", "1", "stp_mode", "DECREMENT"));
-        assertEquals("1", show(user, maker).path("prevented_quantity").asText());
-        assertEquals("NEW", show(user, maker).path("order_status").asText());
+        assertEquals("1", show(user, maker).path("prevented_quantity").asString());
+        assertEquals("NEW", show(user, maker).path("order_status").asString());
     }
 
     @Test
@@ -319,7 +319,7 @@ abstract class OrderRulesCases {
         final Answer replaced = ok(user.post("/api/v1/order/replace", replace));
         assertEquals("Replaced Order", replaced.text("status"));
         assertEquals(id, replaced.text("replaced_order_id"));
-        assertEquals("REPLACED", show(user, id).path("close_reason").asText());
+        assertEquals("REPLACED", show(user, id).path("close_reason").asString());
         assertEquals(replaced.text("order_id"), ok(user.post("/api/v1/order/replace", replace)).text("order_id"), "again");
         final Map<String, Object> poor =
             fields("client_order_id", "a-2", "price", "100000", "quantity", "1000", "new_client_order_id", "a-3");
@@ -406,7 +406,7 @@ abstract class OrderRulesCases {
         final Answer started = ok(user.post("/api/v1/user/countdown", Map.of("timeout_ms", 1_000)));
         assertEquals("Started Countdown", started.text("status"));
         assertTrue(started.json().path("cancel_time").asLong() > 0);
-        TestExchange.await(() -> "DEAD_MAN_TIMER".equals(show(user, id).path("close_reason").asText()));
+        TestExchange.await(() -> "DEAD_MAN_TIMER".equals(show(user, id).path("close_reason").asString()));
         ok(user.post("/api/v1/user/countdown", Map.of("timeout_ms", 60_000)));
         assertEquals("Stopped Countdown", ok(user.post("/api/v1/user/countdown", Map.of("timeout_ms", 0))).text("status"));
         refused(400, "INVALID_TIMEOUT", user.post("/api/v1/user/countdown", Map.of("timeout_ms", 86_400_001)));
@@ -442,7 +442,7 @@ abstract class OrderRulesCases {
             Map.of("fee_tier", 2, "maker_fee_ppm", -100, "taker_fee_ppm", 5_000)));
         ok(order(anybody.newUser(), market, "SELL", "price", "100", "quantity", "1"));
         final JsonNode taken = ok(order(user, market, "BUY", "price", "100", "quantity", "1")).json();
-        assertEquals("0.005", taken.path("fills").path(0).path("fee").asText());
+        assertEquals("0.005", taken.path("fills").path(0).path("fee").asString());
         ok(exchange.operator().post("/api/v1/admin/markets/" + market + "/fees",
             Map.of("fee_tier", 0, "maker_fee_ppm", -7, "taker_fee_ppm", 108)));
         TestExchange.await(
@@ -476,7 +476,7 @@ abstract class OrderRulesCases {
             final List<String> kinds = new ArrayList<>();
             while (!kinds.contains("transfer")) {
                 final JsonNode report = socket.awaitStream("user");
-                kinds.add(report.path(report.path("e").asText().equals("order") ? "order_status" : "e").asText());
+                kinds.add(report.path(report.path("e").asString().equals("order") ? "order_status" : "e").asString());
             }
             kinds.removeIf("balance"::equals);
             // A prevented match is reported for both orders.

@@ -93,7 +93,7 @@ class OutageTest {
             desk.await("150=0 11=after");
         }
         assertEquals(List.of("after", "before"),
-            ok(user.get("/api/v1/orders")).json().findValuesAsText("client_order_id").stream().sorted().toList());
+            ok(user.get("/api/v1/orders")).json().findValuesAsString("client_order_id").stream().sorted().toList());
     }
 
     @Test

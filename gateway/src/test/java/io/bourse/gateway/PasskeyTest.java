@@ -1,7 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.business.users.SecondFactors;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -115,12 +115,12 @@ class PasskeyTest {
         assertTrue(listed.path(0).path("used").asLong() > 0, listed.toString());
 
         final String log = ok(exchange.operator().get("/api/v1/admin/audit?subject=" + person.name)).body();
-        assertTrue(log.contains(listed.path(0).path("passkey_id").asText()), log);
+        assertTrue(log.contains(listed.path(0).path("passkey_id").asString()), log);
         assertTrue(ok(exchange.operator().get("/api/v1/admin/audit?actor=" + person.userId)).body()
             .contains("POST /api/v1/user/passkeys"));
 
-        ok(session.delete(PASSKEYS + '/' + listed.path(0).path("passkey_id").asText()));
-        refused(404, "UNKNOWN_PASSKEY", session.delete(PASSKEYS + '/' + listed.path(0).path("passkey_id").asText()));
+        ok(session.delete(PASSKEYS + '/' + listed.path(0).path("passkey_id").asString()));
+        refused(404, "UNKNOWN_PASSKEY", session.delete(PASSKEYS + '/' + listed.path(0).path("passkey_id").asString()));
         refused(401, "WRONG_PASSKEY", anybody.post(SESSION, person.passkey.use(logIn())));
         ok(anybody.post(SESSION, person.password()));
     }

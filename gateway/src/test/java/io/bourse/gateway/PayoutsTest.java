@@ -80,12 +80,12 @@ final class PayoutsTest {
         assertEquals("APPROVAL_NEEDED", post(first, payout).text("code"));
         post(second, payout).ok();
         agree(payout).ok();
-        assertEquals("70", second.get("/api/v1/perpetuals").ok().json().findPath("fund_equity").asText());
+        assertEquals("70", second.get("/api/v1/perpetuals").ok().json().findPath("fund_equity").asString());
         assertEquals(List.of(), exchange.tablesThatARebuildChanges());
     }
 
     private static List<String> warnings() {
-        return post(first, "admin/assets/EUR/bank-batches?batch=a").ok().json().findValuesAsText("transfer_warning");
+        return post(first, "admin/assets/EUR/bank-batches?batch=a").ok().json().findValuesAsString("transfer_warning");
     }
 
     private static String withdraw(final String address) {

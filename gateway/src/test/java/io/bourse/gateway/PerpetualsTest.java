@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.bourse.client.rest.EventFeedClient;
@@ -39,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -106,7 +106,7 @@ final class PerpetualsTest {
     @Test
     void shouldShowALiquidationInStreamsHistoryAndStatements() throws Exception {
         ok(order(user, "side=BUY&price=1000&quantity=10"));
-        assertEquals("947.368421", get(user, "futures/account").at("/positions/0/liquidation_price").asText());
+        assertEquals("947.368421", get(user, "futures/account").at("/positions/0/liquidation_price").asString());
         ok(order(maker, "side=BUY&price=940&quantity=10&reduce_only=true"));
         final String key = ok(user.sendWith("POST", "/fapi/v1/listenKey", "", Map.of("X-MBX-APIKEY", user.apiKey())))
             .text("listenKey");
@@ -164,7 +164,7 @@ final class PerpetualsTest {
         assertEquals(fapi(user, "allOrders", "&orderId=" + orderId), fapi(user, "forceOrders", ""));
         assertEquals(fillId + " SELL 9000 -1000", values(fapi(user, "userTrades", "&orderId=" + orderId), "id", "side",
             "quoteQty", "realizedPnl"));
-        assertEquals(List.of("1000"), get(user, "trades?symbol=" + market).findValuesAsText("price"));
+        assertEquals(List.of("1000"), get(user, "trades?symbol=" + market).findValuesAsString("price"));
     }
 
     @Test
@@ -181,7 +181,7 @@ final class PerpetualsTest {
         ok(post(exchange.operator(), "admin/markets/" + market + "/state?state=DELISTED"));
 
         final JsonNode trades = fapi(maker, "userTrades", "");
-        final List<String> ids = trades.findValuesAsText("id");
+        final List<String> ids = trades.findValuesAsString("id");
         assertEquals(List.of("SELL 10", "BUY 10", "SELL 3", "BUY 3"),
             trades.valueStream().map(trade -> values(trade, "side", "qty")).toList());
         assertEquals("2", ids.get(2));
@@ -189,9 +189,9 @@ final class PerpetualsTest {
             values(fapi(maker, "allOrders", "").get(3), "clientOrderId"));
         for (int i = 0; i < ids.size(); i++) {
             final long id = Long.parseLong(ids.get(i));
-            assertEquals(ids.subList(i + 1, 4), fapi(maker, "userTrades", "&fromId=" + (id + 1)).findValuesAsText("id"));
+            assertEquals(ids.subList(i + 1, 4), fapi(maker, "userTrades", "&fromId=" + (id + 1)).findValuesAsString("id"));
             assertEquals(ids.subList(0, i).reversed(),
-                get(maker, "user/trades?market=" + market + "&before=" + id).findValuesAsText("trade_id"));
+                get(maker, "user/trades?market=" + market + "&before=" + id).findValuesAsString("trade_id"));
         }
         try (Connection database = DriverManager.getConnection(exchange.option("--postgres-url"))) {
             assertTrue(Consistency.read(DSL.using(database)).isExecutionTraded());
@@ -323,13 +323,13 @@ final class PerpetualsTest {
         }
         ok(order(maker, "side=SELL&price=990&quantity=4"));
         ok(order(maker, "side=BUY&price=965&quantity=10"));
-        assertEquals("4", get(user, "futures/account").at("/positions/0/position_quantity").asText());
+        assertEquals("4", get(user, "futures/account").at("/positions/0/position_quantity").asString());
 
         moveIndex(968);
 
         assertEquals("900", values(get(user, "futures/account"), "wallet_balance"));
         assertEquals(List.of("EXPIRED", "FILLED"),
-            fapi(user, "allOrders", "").findValuesAsText("status").stream().sorted().toList());
+            fapi(user, "allOrders", "").findValuesAsString("status").stream().sorted().toList());
     }
 
     @Test
@@ -341,7 +341,7 @@ final class PerpetualsTest {
 
         assertEquals("EXPIRED_IN_MATCH", response.text("order_status"));
         assertEquals(response.text("order_status"),
-            fapi(user, "order", "&orderId=" + response.text("order_id")).path("status").asText());
+            fapi(user, "order", "&orderId=" + response.text("order_id")).path("status").asString());
     }
 
     private void enterBinaryList() throws Exception {
@@ -504,7 +504,7 @@ final class PerpetualsTest {
         final List<JsonNode> events = new EventFeedClient(List.of(exchange.newViewer()), List.of("order", "fill"),
             Duration.ofSeconds(30)).read(null, Duration.ZERO).events();
         final Map<JsonNode, String> causes = events.stream().filter(it -> it.has("forced_by"))
-            .collect(Collectors.toMap(it -> it.get("order_id"), it -> it.get("forced_by").asText()));
+            .collect(Collectors.toMap(it -> it.get("order_id"), it -> it.get("forced_by").asString()));
         return events.stream().filter(it -> values(it, "event_type", "market").equals("FILL " + market))
             .map(it -> causes.get(it.get("order_id")) + " " + values(it, "side", "quantity", "price")).toList();
     }
@@ -592,7 +592,7 @@ final class PerpetualsTest {
 
     private String stress(final String fields) {
         final JsonNode row = get(exchange.operator(), "admin/perpetuals/stress?market=" + market + "&" + fields).valueStream()
-            .filter(it -> market.equals(it.path("market").asText())).findFirst().orElseThrow();
+            .filter(it -> market.equals(it.path("market").asString())).findFirst().orElseThrow();
         return values(row, "liquidated_count", "bankrupt_count", "fund_loss", "uncovered_loss");
     }
 
@@ -619,6 +619,6 @@ final class PerpetualsTest {
     }
 
     private static String values(final JsonNode tree, final String... names) {
-        return Stream.of(names).map(name -> tree.findPath(name).asText()).collect(Collectors.joining(" "));
+        return Stream.of(names).map(name -> tree.findPath(name).asString()).collect(Collectors.joining(" "));
     }
 }

@@ -1,6 +1,6 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ final class RealBankHistory {
 
     /** What a booking is: one part, or several if it is the sum of a batch. */
     List<Part> of(final JsonNode booking) {
-        return TAG.matcher(booking.path("booking_text").asText()).results().map(tag -> parts.get(tag.group())).toList();
+        return TAG.matcher(booking.path("booking_text").asString()).results().map(tag -> parts.get(tag.group())).toList();
     }
 
     int stayed(final int customer) {

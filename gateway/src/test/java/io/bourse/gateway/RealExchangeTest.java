@@ -1,7 +1,6 @@
 package io.bourse.gateway;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.api.rest.KindOfExchange;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ class RealExchangeTest {
                 assertEquals("503 WRONG_EXCHANGE_KIND", answer.status() + " " + answer.text("code"), answer.body());
             }
             TestExchange.await(() -> "WRONG_EXCHANGE_KIND".equals(atDemo.get("/api/v1/health").text("code")));
-            assertEquals(List.of("5"), ok(user.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+            assertEquals(List.of("5"), ok(user.get("/api/v1/user/balances")).json().findValuesAsString("available"));
         }
     }
 
@@ -108,7 +108,7 @@ class RealExchangeTest {
         final String off = ADMIN + "/controls?is_strict=false";
         assertEquals("true", ok(first.get(ADMIN + "/controls")).text("is_strict"));
         refused(409, "APPROVAL_NEEDED", first.post(off, Map.of()));
-        final String path = ADMIN + "/proposals/" + proposal(off).get("proposal_id").asText();
+        final String path = ADMIN + "/proposals/" + proposal(off).get("proposal_id").asString();
         ok(second.delete(path));
         refused(404, "UNKNOWN_PROPOSAL", second.delete(path));
         refused(409, "APPROVAL_NEEDED", second.post(off, Map.of()));
@@ -133,8 +133,8 @@ class RealExchangeTest {
         ok(first.post(correction, Map.of()));
 
         assertEquals(List.of("DEPOSIT", "FEES", "CORRECTION"),
-            Stream.of(deposit, fees, correction).map(each -> proposal(each).get("proposal_type").asText()).toList());
-        ok(first.delete(ADMIN + "/proposals/" + proposal(correction).get("proposal_id").asText()));
+            Stream.of(deposit, fees, correction).map(each -> proposal(each).get("proposal_type").asString()).toList());
+        ok(first.delete(ADMIN + "/proposals/" + proposal(correction).get("proposal_id").asString()));
         assertEquals("Waits for Another Approval", ok(second.post(correction, Map.of())).text("status"));
         ok(second.post(deposit, Map.of()));
     }
@@ -201,7 +201,7 @@ class RealExchangeTest {
     private static JsonNode proposal(final String request) {
         final JsonNode all = ok(second.get(ADMIN + "/proposals")).json();
         return StreamSupport.stream(all.spliterator(), false)
-            .filter(each -> each.get("proposed_request").asText().equals("POST " + request)).findFirst()
+            .filter(each -> each.get("proposed_request").asString().equals("POST " + request)).findFirst()
             .orElseThrow(() -> new AssertionError(request + " is not in " + all));
     }
 

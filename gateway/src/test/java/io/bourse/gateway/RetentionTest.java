@@ -50,7 +50,7 @@ class RetentionTest {
                 socket.send("{\"method\":\"AUTH\",\"params\":{\"user_id\":\"" + maker.userId() + "\"},\"id\":1}");
                 socket.awaitReply();
                 socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"user\"],\"next_report\":1,\"id\":2}");
-                assertEquals("REPORTS_GONE", socket.awaitReply().at("/error/code").asText());
+                assertEquals("REPORTS_GONE", socket.awaitReply().at("/error/code").asString());
             }
             assertReportsOrdersWhoseEntryIsGone(exchange, gateway, maker);
             final RestClient.Answer tooOld = exchange.newViewer().get("/api/v1/admin/events").refused(410);

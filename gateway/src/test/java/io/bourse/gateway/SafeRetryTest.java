@@ -1,7 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.FixClient;
@@ -14,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -166,9 +166,9 @@ final class SafeRetryTest {
     @Test
     void shouldEnterTheOrdersOfABatchOnce() {
         final String batch = "'orders':[{" + BUY + "},{" + BUY + "},{" + BUY.replace("'a'", "'b'") + "}]";
-        final List<String> ids = ok(post(buyer, "orders", batch)).json().findValuesAsText("order_id");
+        final List<String> ids = ok(post(buyer, "orders", batch)).json().findValuesAsString("order_id");
         assertEquals(ids.get(0), ids.get(1));
-        assertEquals(ids, ok(post(buyer.at(second), "orders", batch)).json().findValuesAsText("order_id"));
+        assertEquals(ids, ok(post(buyer.at(second), "orders", batch)).json().findValuesAsString("order_id"));
         assertEquals(2, orderCount());
     }
 
@@ -244,7 +244,7 @@ final class SafeRetryTest {
     }
 
     private static JsonNode withoutFills(final Answer answer) {
-        final ObjectNode json = ok(answer).json().deepCopy();
+        final ObjectNode json = ok(answer).json().asObject().deepCopy();
         json.putArray("fills");
         return json;
     }

@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -117,7 +117,7 @@ abstract class SocketCancelOnDisconnectCases {
     }
 
     private List<String> openOrders() {
-        return ok(user.get("/api/v1/orders")).json().findValuesAsText("client_order_id");
+        return ok(user.get("/api/v1/orders")).json().findValuesAsString("client_order_id");
     }
 
     private WebSocketClient loggedOn(final int port) throws Exception {

@@ -110,7 +110,7 @@ class StartingGatewayTest {
                 assertEquals("MARKET_DATA_UNAVAILABLE", anybody.get("/api/v1/depth?symbol=NEW_Q").refused(503).text("code"));
                 assertEquals("-1001", anybody.get("/api/v3/depth?symbol=NEWQ").text("code"));
                 socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"depth.NEW_Q\"],\"id\":1}");
-                assertEquals("MARKET_DATA_UNAVAILABLE", socket.awaitReply().at("/error/code").asText());
+                assertEquals("MARKET_DATA_UNAVAILABLE", socket.awaitReply().at("/error/code").asString());
                 for (final String target : List.of("/stream?streams=oldq@depth/newq@depth", "/ws/depth.NEW_Q")) {
                     try (WebSocketClient byUrl = new WebSocketClient(gateway.port(), target)) {
                         assertEquals(1012, byUrl.awaitClose(), target);
@@ -121,7 +121,7 @@ class StartingGatewayTest {
             }
 
             TestExchange.await(() -> anybody.get("/api/v1/ready").isOk());
-            assertEquals(List.of("OLD_Q", "NEW_Q"), ok(anybody.get("/api/v1/markets")).json().findValuesAsText("symbol"));
+            assertEquals(List.of("OLD_Q", "NEW_Q"), ok(anybody.get("/api/v1/markets")).json().findValuesAsString("symbol"));
             assertEquals("UNKNOWN_SYMBOL", anybody.get("/api/v1/depth?symbol=NONE_Q").text("code"));
             TestExchange.await(() -> user.get("/api/v1/ready").isOk());
         }

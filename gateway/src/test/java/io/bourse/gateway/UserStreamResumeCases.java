@@ -1,6 +1,5 @@
 package io.bourse.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
@@ -9,6 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,12 +82,12 @@ abstract class UserStreamResumeCases {
     void shouldRejectAWrongRequestAndChangeNothing() throws Exception {
         try (WebSocketClient anonymous = new WebSocketClient(exchange.port());
             WebSocketClient socket = authenticated(exchange.port())) {
-            assertEquals("NOT_AUTHENTICATED", subscribe(anonymous, "['user']", "1").at("/error/code").asText());
-            assertEquals("UNEXPECTED_FIELD", subscribe(socket, "['user','trade.R_Q']", "1").at("/error/code").asText());
-            assertEquals("BAD_NUMBER", subscribe(socket, "['user']", "0").at("/error/code").asText());
-            assertEquals("OUT_OF_RANGE", subscribe(socket, "['user']", "2").at("/error/code").asText());
+            assertEquals("NOT_AUTHENTICATED", subscribe(anonymous, "['user']", "1").at("/error/code").asString());
+            assertEquals("UNEXPECTED_FIELD", subscribe(socket, "['user','trade.R_Q']", "1").at("/error/code").asString());
+            assertEquals("BAD_NUMBER", subscribe(socket, "['user']", "0").at("/error/code").asString());
+            assertEquals("OUT_OF_RANGE", subscribe(socket, "['user']", "2").at("/error/code").asString());
             assertTrue(subscribe(socket, "['user']", "1").has("result"));
-            assertEquals("ALREADY_SUBSCRIBED", subscribe(socket, "['user']", "1").at("/error/code").asText());
+            assertEquals("ALREADY_SUBSCRIBED", subscribe(socket, "['user']", "1").at("/error/code").asString());
         }
     }
 

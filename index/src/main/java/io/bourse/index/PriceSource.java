@@ -1,9 +1,9 @@
 package io.bourse.index;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.config.ClusterOptions;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -84,9 +84,9 @@ record PriceSource(
     String symbolIn(final JsonNode body) {
         for (JsonPointer at = JsonPointer.compile(resolved(body, price)); at != null; at = at.head()) {
             final Optional<JsonNode> symbol =
-                SYMBOL_FIELDS.stream().map(body.at(at)::path).filter(JsonNode::isTextual).findFirst();
+                SYMBOL_FIELDS.stream().map(body.at(at)::path).filter(JsonNode::isString).findFirst();
             if (symbol.isPresent()) {
-                return symbol.get().asText();
+                return symbol.get().asString();
             }
         }
         return "";
@@ -101,7 +101,7 @@ record PriceSource(
     /** A number is in seconds, milliseconds, microseconds or nanoseconds, which its length tells apart. */
     private Instant time(final JsonNode body) throws IOException {
         try {
-            return Instant.parse(body.at(resolved(body, time)).asText());
+            return Instant.parse(body.at(resolved(body, time)).asString(""));
         } catch (final DateTimeParseException notIso) {
             final BigDecimal number = positive(body, time);
             return Instant.ofEpochMilli(number.movePointRight(MILLISECOND_DIGITS - number.precision() + number.scale())
@@ -110,7 +110,7 @@ record PriceSource(
     }
 
     private static BigDecimal positive(final JsonNode body, final String pointer) throws IOException {
-        final String text = body.at(resolved(body, pointer)).asText();
+        final String text = body.at(resolved(body, pointer)).asString("");
         final BigDecimal number = text.matches("[0-9]{1,20}(\\.[0-9]{1,30})?([eE][-+]?[0-9]{1,2})?") ? new BigDecimal(text) :
             BigDecimal.ZERO;
         if (number.signum() == 0) {
@@ -128,7 +128,7 @@ record PriceSource(
         final String before = pointer.substring(0, selector.start());
         final JsonNode array = body.at(before);
         final int position = IntStream.range(0, array.size())
-            .filter(i -> array.path(i).path(selector.group(1)).asText().equals(selector.group(2))).findFirst().orElse(-1);
+            .filter(i -> array.path(i).path(selector.group(1)).asString("").equals(selector.group(2))).findFirst().orElse(-1);
         return resolved(body, before + '/' + position + pointer.substring(selector.end()));
     }
 

@@ -1,13 +1,13 @@
 package io.bourse.index;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.exc.ValueInstantiationException;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,8 @@ import java.util.Objects;
 final class SourcesFile {
     /** The most sources of one index feeder. */
     private static final int SOURCES_MAX = 2_048;
-    private static final ObjectMapper JSON = JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
     private SourcesFile() {
@@ -47,14 +48,14 @@ final class SourcesFile {
             throw wrong(file, unknown, "there is no field " + unknown.getPropertyName());
         } catch (final ValueInstantiationException invalid) {
             throw wrong(file, invalid, invalid.getCause().getMessage());
-        } catch (final JsonProcessingException malformed) {
+        } catch (final JacksonException malformed) {
             throw wrong(file, malformed, "expected a JSON array of sources: " + malformed.getOriginalMessage());
         } catch (final IOException failure) {
             throw new IllegalArgumentException("cannot read " + file + ": " + failure, failure);
         }
     }
 
-    private static IllegalArgumentException wrong(final Path file, final JsonProcessingException error, final String cause) {
+    private static IllegalArgumentException wrong(final Path file, final JacksonException error, final String cause) {
         final String line = error.getLocation() == null ? "" : ", line " + error.getLocation().getLineNr();
         return new IllegalArgumentException(file + line + ": " + cause, error);
     }

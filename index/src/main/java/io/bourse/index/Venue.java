@@ -1,11 +1,11 @@
 package io.bourse.index;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.bourse.net.Deadline;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -40,8 +40,8 @@ final class Venue {
     private static final Pattern REFUSAL = Pattern.compile("(?i)too many (requests|visits)|rate limit|throttled");
     private static final List<String> ERROR_FIELDS = List.of("error", "msg", "message", "retMsg");
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private static final ObjectMapper JSON = JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-        .build();
+    private static final ObjectMapper JSON =
+        JsonMapper.builderWithJackson2Defaults().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
     private final long gapNs;
     private long nextTurnNs = System.nanoTime();
@@ -137,7 +137,7 @@ final class Venue {
     private static JsonNode parse(final byte[] body) throws IOException {
         try {
             return JSON.readTree(body);
-        } catch (final JsonProcessingException malformed) {
+        } catch (final JacksonException malformed) {
             throw new IOException("its response is not JSON", malformed);
         }
     }

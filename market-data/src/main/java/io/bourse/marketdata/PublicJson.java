@@ -1,14 +1,14 @@
 package io.bourse.marketdata;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.InstrumentRule;
 import io.bourse.schema.InstrumentState;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
@@ -18,7 +18,7 @@ import java.util.zip.CRC32;
 
 /** Formats and parses the JSON that market data publishes and stores. */
 final class PublicJson {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults().build();
     private static final int CHECKSUM_LEVELS = 10;
 
     private PublicJson() {
@@ -132,7 +132,7 @@ final class PublicJson {
                 throw new MarketDataException("instrument in Redis without tick or lot: " + json);
             }
             return instrument;
-        } catch (final IllegalArgumentException e) {
+        } catch (final IllegalArgumentException | JacksonException e) {
             throw new MarketDataException("not an instrument in Redis: " + json, e);
         }
     }
@@ -145,14 +145,14 @@ final class PublicJson {
                 throw new MarketDataException("expected a JSON object in Redis, found: " + json);
             }
             return node;
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new MarketDataException("expected a JSON object in Redis, found: " + json, e);
         }
     }
 
     /** Returns the text as a quoted and escaped JSON string. */
     static String quoted(final String text) {
-        return '"' + String.valueOf(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        return MAPPER.writeValueAsString(text);
     }
 
     private static void changes(final StringBuilder json, final BookSide side, final Instrument instrument) {
@@ -205,9 +205,9 @@ final class PublicJson {
 
     private static String text(final JsonNode node, final String name) {
         final JsonNode value = node.path(name);
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw new MarketDataException("no text \"" + name + "\" in what Redis holds: " + node);
         }
-        return value.asText();
+        return value.asString();
     }
 }

@@ -1,6 +1,6 @@
 package io.bourse.marketdata;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.io.JsonStringEncoder;
 
 import java.util.ArrayList;
 import java.util.List;

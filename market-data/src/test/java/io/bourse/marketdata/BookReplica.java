@@ -1,8 +1,8 @@
 package io.bourse.marketdata;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Decimals;
 import io.bourse.schema.Side;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -143,8 +143,8 @@ final class BookReplica implements MarketDataView.Listener {
     private static void levels(final TreeMap<Long, String> side, final JsonNode levels) {
         for (final JsonNode level : levels) {
             // SOL_USDC: two decimals of price, three of quantity.
-            final long ticks = Decimals.parse(level.get(0).textValue(), 2);
-            final long lots = Decimals.parse(level.get(1).textValue(), 3);
+            final long ticks = Decimals.parse(level.get(0).stringValue(null), 2);
+            final long lots = Decimals.parse(level.get(1).stringValue(null), 3);
             if (lots == 0) {
                 side.remove(ticks);
             } else {

@@ -1,6 +1,5 @@
 package io.bourse.marketdata;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.persistence.query.History;
 import io.bourse.schema.Side;
 import org.junit.jupiter.api.AfterAll;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -134,7 +134,7 @@ class ColdStartTest {
     private static List<String> ticker(final MarketDataReader reader) {
         try {
             final JsonNode ticker = PublicJson.object(reader.ticker("SOL_USDC"));
-            return Stream.of("firstPrice", "lastPrice", "volume").map(name -> ticker.get(name).asText()).toList();
+            return Stream.of("firstPrice", "lastPrice", "volume").map(name -> ticker.get(name).asString()).toList();
         } catch (final MarketDataException rewriting) {
             return List.of();
         }

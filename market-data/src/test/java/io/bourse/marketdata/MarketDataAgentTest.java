@@ -97,7 +97,7 @@ class MarketDataAgentTest {
             "\"s\":\"SOL_USDC\",\"T\":" + START_MS + "}", replica.told("trade.SOL_USDC").getFirst());
         stream.at(START_MS + MINUTE_MS).trade(SOL_USDC, Side.BUY, 10_100, 500, 50_500_000).balance().result();
         awaitApplied();
-        await("ticker", () -> "2".equals(PublicJson.object(reader.ticker("SOL_USDC")).get("volume").textValue()));
+        await("ticker", () -> "2".equals(PublicJson.object(reader.ticker("SOL_USDC")).get("volume").stringValue(null)));
         final String trades = reader.trades("SOL_USDC", 10, Long.MAX_VALUE);
         assertEquals("[{\"trade_id\":2,\"id\":2,\"symbol\":\"SOL_USDC\",\"price\":\"101\",\"quantity\":\"0.5\"," +
             "\"qty\":\"0.5\",\"quote_quantity\":\"50.5\",\"quoteQuantity\":\"50.5\",\"quoteQty\":\"50.5\"," +
@@ -106,7 +106,7 @@ class MarketDataAgentTest {
             trades.substring(0, trades.indexOf('}') + 1));
         assertEquals(reader.trades("SOL_USDC", 10, 2), "[" + trades.substring(trades.indexOf(",{") + 1));
         assertEquals(2, storedBars().size());
-        assertEquals("0", PublicJson.object(reader.ticker("BTC_USDT")).get("lastPrice").textValue());
+        assertEquals("0", PublicJson.object(reader.ticker("BTC_USDT")).get("lastPrice").stringValue(null));
         assertEquals(2, reader.instruments().size());
         assertEquals("BTC_USDT", reader.instruments().getLast().symbol());
         assertEquals(4, reader.assets().size());

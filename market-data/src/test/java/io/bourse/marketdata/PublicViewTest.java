@@ -1,11 +1,11 @@
 package io.bourse.marketdata;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.EventSource;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.Side;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -54,9 +54,9 @@ class PublicViewTest {
         final JsonNode ticker = ticker();
         for (final String name : List.of("firstPrice", "lastPrice", "high", "low", "priceChange", "priceChangePercent",
             "volume", "quoteVolume")) {
-            assertEquals("0", ticker.get(name).textValue(), name);
+            assertEquals("0", ticker.get(name).stringValue(null), name);
         }
-        assertEquals("SOL_USDC", ticker.get("symbol").textValue());
+        assertEquals("SOL_USDC", ticker.get("symbol").stringValue(null));
         assertEquals(0, ticker.get("trades").longValue());
     }
 
@@ -67,14 +67,14 @@ class PublicViewTest {
         stream.at(START_MS + MINUTE_MS).trade(SOL_USDC, Side.BUY, 9_999, 1, 99_990)
             .trade(SOL_USDC, Side.BUY, 9_501, 2, 190_020).result();
         final JsonNode ticker = ticker();
-        assertEquals("100", ticker.get("firstPrice").textValue());
-        assertEquals("95.01", ticker.get("lastPrice").textValue());
-        assertEquals("100", ticker.get("high").textValue());
-        assertEquals("90", ticker.get("low").textValue());
-        assertEquals("-4.99", ticker.get("priceChange").textValue());
-        assertEquals("-4.99", ticker.get("priceChangePercent").textValue());
-        assertEquals("2.003", ticker.get("volume").textValue());
-        assertEquals("195.29001", ticker.get("quoteVolume").textValue());
+        assertEquals("100", ticker.get("firstPrice").stringValue(null));
+        assertEquals("95.01", ticker.get("lastPrice").stringValue(null));
+        assertEquals("100", ticker.get("high").stringValue(null));
+        assertEquals("90", ticker.get("low").stringValue(null));
+        assertEquals("-4.99", ticker.get("priceChange").stringValue(null));
+        assertEquals("-4.99", ticker.get("priceChangePercent").stringValue(null));
+        assertEquals("2.003", ticker.get("volume").stringValue(null));
+        assertEquals("195.29001", ticker.get("quoteVolume").stringValue(null));
         assertEquals(4, ticker.get("trades").longValue());
     }
 
@@ -87,12 +87,12 @@ class PublicViewTest {
         assertEquals(2, ticker().get("trades").longValue());
         view.advanceTo(START_MS + DAY_MS);
         assertEquals(1, ticker().get("trades").longValue());
-        assertEquals("200", ticker().get("firstPrice").textValue());
-        assertEquals("3", ticker().get("volume").textValue());
+        assertEquals("200", ticker().get("firstPrice").stringValue(null));
+        assertEquals("3", ticker().get("volume").stringValue(null));
         view.advanceTo(START_MS + DAY_MS + 10 * MINUTE_MS);
         assertEquals(0, ticker().get("trades").longValue());
-        assertEquals("200", ticker().get("lastPrice").textValue());
-        assertEquals("0", ticker().get("priceChangePercent").textValue());
+        assertEquals("200", ticker().get("lastPrice").stringValue(null));
+        assertEquals("0", ticker().get("priceChangePercent").stringValue(null));
         view.advanceTo(START_MS + 2 * DAY_MS);
         assertTrue(market().bars().isEmpty());
     }
@@ -131,7 +131,7 @@ class PublicViewTest {
             stream.trade(SOL_USDC, Side.BUY, 1, FOR_EVER, FOR_EVER).result();
             stream.at(stream.timeMs() + MINUTE_MS);
         }
-        assertEquals("13835058055282163", ticker().get("volume").textValue().replaceAll("\\..*", ""));
+        assertEquals("13835058055282163", ticker().get("volume").stringValue(null).replaceAll("\\..*", ""));
         assertEquals(3, ticker().get("trades").longValue());
     }
 

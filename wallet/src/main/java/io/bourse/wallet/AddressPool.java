@@ -1,10 +1,10 @@
 package io.bourse.wallet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.wallet.chain.Chain;
 import io.bourse.wallet.chain.Problem;
 import io.bourse.wallet.store.Records;
 import io.bourse.wallet.store.Transfer;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.stream.LongStream;
@@ -53,13 +53,14 @@ final class AddressPool {
 
     private void record(final JsonNode listed) {
         final long number = listed.get("number").asLong();
-        final String address = listed.get("address").asText();
+        final String address = listed.get("address").asString();
         final String known = records.holdings().address(number);
         if (known == null ? !chain.owns(number, address) : !known.equals(address)) {
             throw new Problem("the exchange has the address " + address + ", whose key this wallet lacks: restore the keys");
         }
         if (known == null || listed.hasNonNull("user_id")) {
-            records.sql().run("replace into addresses values (?, ?, ?)", number, address, listed.get("user_id").textValue());
+            records.sql()
+                .run("replace into addresses values (?, ?, ?)", number, address, listed.get("user_id").stringValue(null));
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.bourse.wallet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.accounts.data.Row;
 import io.bourse.wallet.NetworkAgent.Round;
 import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.Problem;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -51,7 +51,7 @@ final class Announcer {
             return;
         }
         for (final JsonNode terms : exchange.terms()) {
-            final String asset = terms.get("asset").asText();
+            final String asset = terms.get("asset").asString();
             final Map<String, Object> fields =
                 Stream.of("asset", "address_format", "confirmations", "min_deposit", "min_withdrawal",
                 "withdrawal_fee", "withdrawal_step").collect(Collectors.toMap(name -> name, terms::get));

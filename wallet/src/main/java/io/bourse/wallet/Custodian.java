@@ -1,9 +1,9 @@
 package io.bourse.wallet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.accounts.data.PaymentState;
 import io.bourse.client.rest.RestClient;
 import io.bourse.wallet.chain.Problem;
+import tools.jackson.databind.JsonNode;
 
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -76,13 +76,13 @@ final class Custodian {
 
     /** Deposits are multiples of it. Operators can change it. */
     BigDecimal transferStep(final String asset) {
-        return new BigDecimal(asset(asset).get("transfer_step").asText());
+        return new BigDecimal(asset(asset).get("transfer_step").asString());
     }
 
     /** The terms of each asset that the exchange has on this network. */
     List<JsonNode> terms() {
         return ask(() -> client.get("/api/v1/networks")).valueStream()
-            .filter(terms -> terms.get("network").asText().equals(network)).toList();
+            .filter(terms -> terms.get("network").asString().equals(network)).toList();
     }
 
     /** A page of the addresses after a number, which is -1 for all. */
@@ -104,7 +104,7 @@ final class Custodian {
             final List<Withdrawal> withdrawals = withdrawals(page);
             withdrawals.forEach(each -> open.put(each.id(), each));
             if (withdrawals.size() < PAGE) {
-                return new Work(page.get("is_paused").asBoolean(), page.get("restore_id").asText(), instructions(page), open);
+                return new Work(page.get("is_paused").asBoolean(), page.get("restore_id").asString(), instructions(page), open);
             }
             after = withdrawals.getLast().id();
         }
@@ -154,18 +154,19 @@ final class Custodian {
 
     /** A gateway of release 0.9.0 has none. */
     private static Instructions instructions(final JsonNode page) {
-        return new Instructions(page.path("is_network_paused").asBoolean(), page.path("rescan_id").asText("0"),
+        return new Instructions(page.path("is_network_paused").asBoolean(), page.path("rescan_id").asString("0"),
             page.path("rescan_from").asLong(),
             page.path("passed_blocks").valueStream().map(JsonNode::asLong).collect(Collectors.toSet()));
     }
 
     private static List<Withdrawal> withdrawals(final JsonNode page) {
         return page.get("withdrawals").valueStream().map(it -> {
-            final BigDecimal fee = new BigDecimal(it.get("withdrawal_fee").asText());
-            return new Withdrawal(it.get("withdrawal_id").asText(), it.get("asset").asText(),
-                new BigDecimal(it.get("quantity").asText()).subtract(fee), fee, it.get("address").asText(),
-                PaymentState.valueOf(it.get("withdrawal_status").asText()), it.get("slot").textValue(),
-                it.get("transaction_ids").valueStream().map(JsonNode::asText).toList(), it.get("transaction_id").textValue(),
+            final BigDecimal fee = new BigDecimal(it.get("withdrawal_fee").asString());
+            return new Withdrawal(it.get("withdrawal_id").asString(), it.get("asset").asString(),
+                new BigDecimal(it.get("quantity").asString()).subtract(fee), fee, it.get("address").asString(),
+                PaymentState.valueOf(it.get("withdrawal_status").asString()), it.get("slot").stringValue(null),
+                it.get("transaction_ids").valueStream().map(JsonNode::asString).toList(),
+                    it.get("transaction_id").stringValue(null),
                 it.get("timestamp").asLong());
         }).toList();
     }

@@ -216,7 +216,7 @@ final class Deposits {
             "to_user_id", it.userId(), "asset", it.asset(), "quantity", Custodian.text(quantity), "address", it.address(),
             "reference", exchange.network() + ":" + it.transactionId() + ":" + it.position(), "transaction_id",
             it.transactionId(), "confirmations", confirmations, "deposit_status", report.name(), "timestamp", it.seenMs()))
-            .get("deposit_status").asText());
+            .get("deposit_status").asString());
         if (it.state() == DepositState.REVERSED && state == CREDITED) {
             LOGGER.warn("{}: {}", exchange.network(), returned(it.transactionId(), it.userId()));
         }

@@ -96,7 +96,7 @@ final class Statements {
             "operator_float", Custodian.text(operatorFloat(asset)), "uncredited", Custodian.text(uncredited(asset)),
             "network_fees", Custodian.text(sql.sum("select quantity from transfers where asset = ? and receiver = -2", asset)),
             "unsettled", Custodian.text(unsettled(asset)));
-        differences.put(asset, new BigDecimal(exchange.post("/statements", fields).get("difference").asText()));
+        differences.put(asset, new BigDecimal(exchange.post("/statements", fields).get("difference").asString()));
         sentNs.put(asset, System.nanoTime());
         return Optional.of(differences.get(asset));
     }

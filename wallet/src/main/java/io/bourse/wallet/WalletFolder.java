@@ -1,19 +1,19 @@
 package io.bourse.wallet;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.bourse.config.FileSync;
 import io.bourse.config.SecretFile;
 import io.bourse.wallet.chain.ChainSettings;
 import org.bouncycastle.crypto.generators.SCrypt;
 import org.web3j.crypto.MnemonicUtils;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.exc.ValueInstantiationException;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +47,8 @@ public final class WalletFolder {
     private static final int SCRYPT_BLOCK_SIZE = 8;
     private static final int NONCE_LENGTH = 12;
     private static final int TAG_BITS = 128;
-    private static final ObjectMapper JSON = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
         .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
         .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
@@ -84,7 +85,7 @@ public final class WalletFolder {
                 throw new IllegalArgumentException(file + " has the same chain twice");
             }
             return chains;
-        } catch (final JsonProcessingException ex) {
+        } catch (final JacksonException ex) {
             final String cause = ex instanceof final UnrecognizedPropertyException unknown
                 ? "there is no field " + unknown.getPropertyName()
                 : ex instanceof ValueInstantiationException ? ex.getCause().getMessage() : ex.getOriginalMessage();
@@ -137,7 +138,7 @@ public final class WalletFolder {
             return words;
         } catch (final AEADBadTagException ex) {
             throw new IllegalArgumentException("the passphrase does not open " + file, ex);
-        } catch (final IOException | GeneralSecurityException ex) {
+        } catch (final IOException | JacksonException | GeneralSecurityException ex) {
             throw new IllegalArgumentException(
                 "cannot read " + file + ": make keys with \"bourse wallet init\", or restore them with \"bourse wallet restore\"",
                 ex);

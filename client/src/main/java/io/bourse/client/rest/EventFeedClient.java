@@ -1,6 +1,6 @@
 package io.bourse.client.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -75,7 +75,8 @@ public final class EventFeedClient {
                     return new Page(answer.json().path("events").valueStream().toList(), answer.text("cursor"),
                         answer.json().path("is_current").asBoolean());
                 }
-                failure = new FeedException(answer.json().path("code").asText("HTTP_" + answer.status()), answer.text("reason"));
+                failure = new FeedException(answer.json().path("code").asString("HTTP_" + answer.status()),
+                    answer.text("reason"));
                 if (!answer.isBusy() && answer.status() < SERVER_ERROR) {
                     throw failure;
                 }

@@ -1,9 +1,10 @@
 package io.bourse.client.rest;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.net.Deadline;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class RestClient {
     /** Reads and writes the bodies. */
-    public static final ObjectMapper JSON = new ObjectMapper();
+    public static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     private static final long RETRY_INTERVAL_MS = 500;
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(20);
@@ -60,7 +61,7 @@ public final class RestClient {
 
         /** A field of the body; empty if it is missing. */
         public String text(final String field) {
-            return json.path(field).asText("");
+            return json.path(field).asString("");
         }
 
         /** A header; empty if it is missing. */
@@ -159,11 +160,7 @@ public final class RestClient {
 
     /** Sends a POST request with a JSON object; null for no body. */
     public Answer post(final String target, final Map<String, ?> fields) {
-        try {
-            return send("POST", target, fields == null ? "" : JSON.writeValueAsString(fields));
-        } catch (final JsonProcessingException ex) {
-            throw new IllegalArgumentException(ex);
-        }
+        return send("POST", target, fields == null ? "" : JSON.writeValueAsString(fields));
     }
 
     /** Repeats a POST request every 500 ms while the exchange is busy. The request may be executed more than once. */
@@ -239,7 +236,7 @@ public final class RestClient {
     private static JsonNode parse(final String body) {
         try {
             return JSON.readTree(body);
-        } catch (final JsonProcessingException notJson) {
+        } catch (final JacksonException notJson) {
             return JSON.missingNode();
         }
     }

@@ -1,13 +1,13 @@
 package io.bourse.deploy.admin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.process.StartupException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +40,7 @@ public final class ApiCommand implements Callable<Integer> {
         final RestClient.Answer answer;
         try {
             answer = send(gateway.client());
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new StartupException("not a JSON object: " + e.getOriginalMessage(), e);
         } catch (final IOException | UncheckedIOException | IllegalArgumentException e) {
             throw new StartupException("no response from " + url + ": " + e, e);

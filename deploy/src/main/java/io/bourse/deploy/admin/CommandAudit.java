@@ -1,7 +1,5 @@
 package io.bourse.deploy.admin;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostRole;
@@ -14,6 +12,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.Optional;

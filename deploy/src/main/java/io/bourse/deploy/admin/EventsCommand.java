@@ -1,12 +1,12 @@
 package io.bourse.deploy.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.EventFeedClient;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.process.StartupException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package io.bourse.deploy.admin;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostRole;
@@ -24,6 +22,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +84,7 @@ public final class OperatorCommand implements Runnable {
             try {
                 DataFolder.writeAtomically(out.toAbsolutePath(), text.toPrettyString() + "\n", "rw-------");
             } catch (final IOException e) {
-                end(users, isService ? text.path("api_key").asText() : name);
+                end(users, isService ? text.path("api_key").asString() : name);
                 throw new StartupException("no key was made, since " + out + " cannot be written: " + e, e);
             }
         });

@@ -1,12 +1,13 @@
 package io.bourse.deploy.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.StartupException;
 import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,10 +66,15 @@ final class RestOptions {
         if (!Files.isReadable(keyFile)) {
             throw new StartupException("cannot read the key " + keyFile);
         }
-        final JsonNode key = RestClient.JSON.readTree(keyFile.toFile());
+        final JsonNode key;
+        try {
+            key = RestClient.JSON.readTree(Files.readAllBytes(keyFile));
+        } catch (final JacksonException e) {
+            throw new StartupException(keyFile + " is not JSON: " + e.getOriginalMessage());
+        }
         if (!key.has("api_key") || !key.has("api_secret")) {
             throw new StartupException(keyFile + " has no api_key and api_secret");
         }
-        return unsigned.signedBy(key.path("api_key").asText(), key.path("api_secret").asText());
+        return unsigned.signedBy(key.path("api_key").asString(), key.path("api_secret").asString());
     }
 }

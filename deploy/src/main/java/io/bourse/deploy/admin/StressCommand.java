@@ -47,7 +47,7 @@ public final class StressCommand implements Runnable {
                 answer.text("reason"));
         }
         System.out.printf(ROW, COLUMNS.stream().map(name -> name.replace('_', ' ')).toArray());
-        answer.json().forEach(row -> System.out.printf(ROW, COLUMNS.stream().map(name -> row.path(name).asText()).toArray()));
+        answer.json().forEach(row -> System.out.printf(ROW, COLUMNS.stream().map(name -> row.path(name).asString()).toArray()));
     }
 
     private static String field(final String prefix, final String value) {

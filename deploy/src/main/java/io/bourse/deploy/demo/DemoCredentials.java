@@ -1,8 +1,9 @@
 package io.bourse.deploy.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,10 +41,11 @@ public final class DemoCredentials {
         if (!Files.exists(file)) {
             return new DemoCredentials(file, JSON.createObjectNode());
         }
-        if (JSON.readTree(Files.readString(file)) instanceof ObjectNode present) {
-            return new DemoCredentials(file, present);
+        try {
+            return new DemoCredentials(file, JSON.readTree(Files.readString(file)).asObject());
+        } catch (final JacksonException e) {
+            throw new IOException(file + " is not a JSON object; move it away and start again", e);
         }
-        throw new IOException(file + " is not a JSON object; move it away and start again");
     }
 
     /** Credential of a demo user; empty if the user does not exist yet. */
@@ -51,7 +53,7 @@ public final class DemoCredentials {
         final JsonNode user = users.path(name);
         return user.isObject()
             ? Optional.of(new Credential(
-                user.path("user_id").asText(), user.path("api_key").asText(), user.path("api_secret").asText()))
+                user.path("user_id").asString(), user.path("api_key").asString(), user.path("api_secret").asString()))
             : Optional.empty();
     }
 

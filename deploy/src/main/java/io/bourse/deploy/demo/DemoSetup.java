@@ -142,8 +142,8 @@ public final class DemoSetup {
             if (!answer.isOk()) {
                 throw new IOException("cannot create the demo user " + name + ": " + answer);
             }
-            credentials.put(name, new Credential(answer.json().path("user_id").asText(),
-                answer.json().path("api_key").asText(), answer.json().path("api_secret").asText()));
+            credentials.put(name, new Credential(answer.json().path("user_id").asString(),
+                answer.json().path("api_key").asString(), answer.json().path("api_secret").asString()));
         }
     }
 

@@ -1,11 +1,11 @@
 package io.bourse.deploy.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Decimals;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -202,7 +202,7 @@ public final class LiquidityBot implements AutoCloseable {
             random.nextInt(lotsMin, market.definition.quantityLotsMax() + 1), "GTC"));
         final JsonNode orderId = answer.json().path("order_id");
         if (answer.isOk() && !orderId.isMissingNode()) {
-            market.quotes.add(new QuoteBoard.Quote(orderId.asText(), isBid, priceTicks));
+            market.quotes.add(new QuoteBoard.Quote(orderId.asString(), isBid, priceTicks));
         }
     }
 
@@ -254,12 +254,12 @@ public final class LiquidityBot implements AutoCloseable {
     static boolean isLow(final JsonNode balances, final String asset, final String full) {
         JsonNode available = balances.path(asset).path("available");
         for (final JsonNode each : balances.isArray() ? balances : balances.path("balances")) {
-            if (asset.equals(each.path("asset").asText())) {
+            if (asset.equals(each.path("asset").asString())) {
                 available = each.path("available");
             }
         }
         return !available.isMissingNode()
-            && new BigDecimal(available.asText()).multiply(BigDecimal.valueOf(4))
+            && new BigDecimal(available.asString()).multiply(BigDecimal.valueOf(4))
                 .compareTo(new BigDecimal(full)) < 0;
     }
 

@@ -56,7 +56,7 @@ public final class PlayWallet implements AutoCloseable {
             System.currentTimeMillis() - Long.parseLong(timestamp) > AGE_MS_MAX) {
             return 401;
         }
-        final String id = RestClient.JSON.readTree(body).path("withdrawal_id").asText();
+        final String id = RestClient.JSON.readTree(body).path("withdrawal_id").asString();
         final RestClient.Answer answer = custodian.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle"));
         // The withdrawal of a repeated event is no longer pending.
         return answer.isOk() || "UNKNOWN_WITHDRAWAL".equals(answer.text("code")) ? 204 : 503;

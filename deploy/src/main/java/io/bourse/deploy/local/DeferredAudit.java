@@ -1,8 +1,5 @@
 package io.bourse.deploy.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Settings;
@@ -10,6 +7,10 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.gateway.business.users.AuditLog;
 import io.bourse.gateway.business.users.Registry;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,11 +45,11 @@ public final class DeferredAudit {
             final AuditLog log = new AuditLog(Registry.of(members));
             for (final String line : Files.readAllLines(file)) {
                 final JsonNode entry = JSON.readTree(line);
-                final AuditLog.Actor actor = new AuditLog.Actor(null, null, entry.path("address").asText());
-                log.end(log.begin(actor, entry.path("action").asText(), null, entry.path("request").toString()), "OK", null);
+                final AuditLog.Actor actor = new AuditLog.Actor(null, null, entry.path("address").asString());
+                log.end(log.begin(actor, entry.path("action").asString(), null, entry.path("request").toString()), "OK", null);
             }
-        } catch (final IllegalStateException noLeader) {
-            throw new IOException(noLeader.getMessage(), noLeader);
+        } catch (final IllegalStateException | JacksonException failure) {
+            throw new IOException(failure.getMessage(), failure);
         }
         Files.delete(file);
     }

@@ -179,7 +179,7 @@ public final class LocalCluster {
         }
         progress.step("member " + leader().orElseThrow() + " leads, " + (progress.elapsedMs() - killedMs) + " ms after the kill");
         RunFile.read(folder).ifPresent(run -> {
-            final String url = run.path("httpUrl").asText();
+            final String url = run.path("httpUrl").asString();
             final boolean isServing = Processes.await(() -> HealthCheck.of(url).isServing(), 30_000);
             progress.step(isServing ? "the gateway serves, " + (progress.elapsedMs() - killedMs) + " ms after the kill"
                 : "the gateway does not serve yet: " + HealthCheck.of(url).text());

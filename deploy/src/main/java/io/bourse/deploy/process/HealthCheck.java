@@ -1,10 +1,10 @@
 package io.bourse.deploy.process;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.bourse.net.Deadline;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.StringNode;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,8 +32,8 @@ public final class HealthCheck {
         public JsonNode json() {
             try {
                 return new ObjectMapper().readTree(text);
-            } catch (final JsonProcessingException e) {
-                return TextNode.valueOf(text);
+            } catch (final JacksonException e) {
+                return StringNode.valueOf(text);
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.bourse.deploy.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.deploy.process.HealthCheck.Health;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.OptionalLong;

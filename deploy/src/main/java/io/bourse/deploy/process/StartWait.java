@@ -1,7 +1,7 @@
 package io.bourse.deploy.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.gateway.business.users.WrongMasterKeyException;
+import tools.jackson.databind.JsonNode;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -74,12 +74,12 @@ public final class StartWait {
     }
 
     private void checkConsumers(final JsonNode answer) {
-        if (answer.path("reason").asText().startsWith(WrongMasterKeyException.CAUSE)) {
-            throw new StartupException(answer.path("reason").asText());
+        if (answer.path("reason").asString().startsWith(WrongMasterKeyException.CAUSE)) {
+            throw new StartupException(answer.path("reason").asString());
         }
         for (final String consumer : Readiness.CONSUMERS) {
             final long sequence = answer.path(consumer).path("event_sequence").asLong();
-            if ("stale".equals(answer.path(consumer).path("status").asText())) {
+            if ("stale".equals(answer.path(consumer).path("status").asString())) {
                 note(consumer, sequence, String.format(Locale.ROOT, "%s is catching up: event %,d of %,d",
                     consumer.replace('_', '-'), sequence, answer.path("event_sequence").asLong()));
             }

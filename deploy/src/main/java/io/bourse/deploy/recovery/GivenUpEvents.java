@@ -1,6 +1,5 @@
 package io.bourse.deploy.recovery;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
@@ -21,6 +20,7 @@ import io.bourse.wire.EventPacketReader;
 import io.bourse.wire.PackedAscii;
 import io.bourse.wire.RowEvents;
 import org.agrona.DirectBuffer;
+import tools.jackson.databind.util.NamingStrategyImpls;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -42,7 +42,6 @@ final class GivenUpEvents implements KeptHistory.Listener {
     /** An operator needs the fields of these rows to repeat a change. Others, which may hold secrets, only name their user. */
     private static final Set<Class<? extends Row>> SHOWN_ROWS = Set.of(Row.Key.class, Row.Address.class, Row.Target.class,
         Row.Deposit.class, Row.Payout.class, Row.Correction.class, Row.Booking.class, Row.AuditEntry.class);
-    private static final PropertyNamingStrategies.SnakeCaseStrategy NAMES = new PropertyNamingStrategies.SnakeCaseStrategy();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final EventPacketReader packet = new EventPacketReader();
@@ -142,7 +141,8 @@ final class GivenUpEvents implements KeptHistory.Listener {
             final List<Object> values = Codec.components(row);
             for (int i = 0; i < fields.length; i++) {
                 if (fields[i].getType() != byte[].class) {
-                    line.put(NAMES.translate(fields[i].getName()), Objects.toString(values.get(i), null));
+                    line.put(NamingStrategyImpls.SNAKE_CASE.translate(fields[i].getName()),
+                        Objects.toString(values.get(i), null));
                 }
             }
         }

@@ -1,10 +1,10 @@
 package io.bourse.deploy.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.config.Version;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,10 +60,10 @@ public final class Notices {
         final ArrayNode components = bom.withArray("components");
         components.addAll(added.<ArrayNode>withArray("bundled"));
         final List<ObjectNode> sorted = components.valueStream().map(ObjectNode.class::cast)
-            .filter(each -> !each.path("group").asText().equals("io.bourse"))
+            .filter(each -> !each.path("group").asString().equals("io.bourse"))
             .sorted(Comparator.comparing(Notices::title, String.CASE_INSENSITIVE_ORDER)).toList();
         for (final ObjectNode component : sorted) {
-            if (added.path("amended").get(component.path("name").asText()) instanceof ObjectNode amendment) {
+            if (added.path("amended").get(component.path("name").asString()) instanceof ObjectNode amendment) {
                 component.setAll(amendment);
             }
             add(component);
@@ -89,7 +89,7 @@ public final class Notices {
         boolean hasText = copyTextsOfJar(component);
         for (final JsonNode each : component.path("licenses")) {
             final JsonNode licence = each.path("license");
-            final String name = licence.path("id").asText(licence.path("name").asText(each.path("expression").asText()));
+            final String name = licence.path("id").asString(licence.path("name").asString(each.path("expression").asString()));
             names.add(name);
             hasText |= provideText(name) && (GENERAL.contains(name) || component.has("copyright"));
         }
@@ -99,7 +99,7 @@ public final class Notices {
         }
         list.append(title(component)).append(": ").append(String.join(", ", names)).append('\n');
         if (component.has("copyright")) {
-            list.append("    Copyright ").append(component.path("copyright").asText()).append('\n');
+            list.append("    Copyright ").append(component.path("copyright").asString()).append('\n');
         }
     }
 
@@ -137,6 +137,6 @@ public final class Notices {
     }
 
     private static String title(final JsonNode component) {
-        return (component.path("name").asText() + " " + component.path("version").asText()).strip();
+        return (component.path("name").asString() + " " + component.path("version").asString()).strip();
     }
 }

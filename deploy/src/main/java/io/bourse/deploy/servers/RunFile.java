@@ -1,8 +1,5 @@
 package io.bourse.deploy.servers;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.Principal;
@@ -13,6 +10,10 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ public final class RunFile {
     public static Optional<JsonNode> read(final DataFolder folder) {
         try {
             return Optional.of(JSON.readTree(Files.readString(folder.runFile())));
-        } catch (final IOException e) {
+        } catch (final IOException | JacksonException e) {
             return Optional.empty();
         }
     }
@@ -69,7 +70,7 @@ public final class RunFile {
     }
 
     public static List<String> clusterHosts(final JsonNode run) {
-        return run.path("clusterHosts").valueStream().map(JsonNode::asText).toList();
+        return run.path("clusterHosts").valueStream().map(JsonNode::asString).toList();
     }
 
     /** Opens a connection to the members of the exchange that a command is for. The caller must close it. */

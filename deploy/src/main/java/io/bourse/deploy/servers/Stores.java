@@ -1,6 +1,5 @@
 package io.bourse.deploy.servers;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.config.Principal;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
@@ -9,6 +8,7 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.persistence.database.Postgres;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,12 +33,12 @@ public record Stores(Postgres postgres, String redisUrl, Supplier<String[]> pers
 
     public static Stores of(final DataFolder folder) throws IOException {
         final JsonNode run = RunFile.require(folder);
-        final String passwordFile = run.path("postgresPasswordFile").asText();
+        final String passwordFile = run.path("postgresPasswordFile").asString();
         final Postgres postgres =
-            Postgres.of(run.path("postgresUrl").asText(), run.path("postgresUser").asText(), Path.of(passwordFile));
-        return new Stores(postgres, run.path("redisUrl").asText(), () -> new String[] {
+            Postgres.of(run.path("postgresUrl").asString(), run.path("postgresUser").asString(), Path.of(passwordFile));
+        return new Stores(postgres, run.path("redisUrl").asString(), () -> new String[] {
             "--cluster-hosts", String.join(",", RunFile.clusterHosts(run)),
-            "--cluster-port-base", run.path("clusterPortBase").asText(),
+            "--cluster-port-base", run.path("clusterPortBase").asString(),
             "--principal-key-file", new Secrets(folder.secrets()).principalKeyFile(Principal.PERSISTENCE.named(1)).toString(),
             "--postgres-url", postgres.url(), "--postgres-user", postgres.user(), "--postgres-password-file", passwordFile});
     }

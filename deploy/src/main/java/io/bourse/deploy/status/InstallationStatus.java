@@ -1,9 +1,5 @@
 package io.bourse.deploy.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.client.ClusterOperator.MemberAnswer;
@@ -14,6 +10,10 @@ import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.MemberState;
 import io.bourse.deploy.roles.RemoteMembers;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.PrintStream;
 import java.util.List;
@@ -92,15 +92,16 @@ final class InstallationStatus implements AutoCloseable {
         final String row = "%-8s %-24s %-10s %-8s %16s   %s%n";
         out.printf(row, "member", "host", "role", "version", "event position", "");
         for (final JsonNode member : status.path("members")) {
-            out.printf(row, member.path("member").asText(), member.path("host").asText(), member.path("role").asText(),
-                member.path("version").asText("-"), member.path("eventPosition").asText("-"), member.path("failure").asText(""));
+            out.printf(row, member.path("member").asString(), member.path("host").asString(), member.path("role").asString(),
+                member.path("version").asString("-"), member.path("eventPosition").asString("-"),
+                    member.path("failure").asString(""));
         }
-        out.println(status.has("leader") ? "member " + status.path("leader").asText() + " leads, term "
-            + status.path("term").asText() : "no member leads");
-        status.path(StatusCommand.FAULTS).forEach(fault -> out.println(fault.asText()));
+        out.println(status.has("leader") ? "member " + status.path("leader").asString() + " leads, term "
+            + status.path("term").asString() : "no member leads");
+        status.path(StatusCommand.FAULTS).forEach(fault -> out.println(fault.asString()));
         out.println();
         for (final JsonNode gateway : status.path("gateways")) {
-            out.println(gateway.path("httpUrl").asText()
+            out.println(gateway.path("httpUrl").asString()
                 + (gateway.path(StatusCommand.SERVING).asBoolean() ? " serves: " : " does not serve: ") + gateway.path("health"));
         }
         WalletStatus.print(status.path("wallets"), out);

@@ -1,9 +1,5 @@
 package io.bourse.deploy.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.aeron.cluster.service.Cluster;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.DataFolder;
@@ -21,6 +17,10 @@ import io.bourse.node.exit.FolderRefusal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -115,7 +115,7 @@ public class StatusCommand implements Callable<Integer> {
         run.ifPresent(node -> status.set("run", node));
         final boolean isReady = anyRuns && run.isPresent();
         final HealthCheck.Health health =
-            isReady ? HealthCheck.of(run.get().path("httpUrl").asText()) : new HealthCheck.Health(0, "");
+            isReady ? HealthCheck.of(run.get().path("httpUrl").asString()) : new HealthCheck.Health(0, "");
         final List<String> faults = faults(folder);
         faults.forEach(status.putArray(FAULTS)::add);
         status.put(SERVING, health.isServing() && faults.isEmpty());
@@ -133,7 +133,7 @@ public class StatusCommand implements Callable<Integer> {
     /** Asking the gateway first saves most exchanges the time to connect to the members. */
     private static boolean hasNetworks(final JsonNode run) {
         try {
-            final RestClient.Answer networks = RestClient.anonymous(run.path("httpUrl").asText()).get("/api/v1/networks");
+            final RestClient.Answer networks = RestClient.anonymous(run.path("httpUrl").asString()).get("/api/v1/networks");
             return networks.isOk() && !networks.json().isEmpty();
         } catch (final UncheckedIOException unanswered) {
             return false;
@@ -214,9 +214,9 @@ public class StatusCommand implements Callable<Integer> {
     private static void addGateways(
         final ObjectNode status, final DataFolder folder, final JsonNode run, final HealthCheck.Health firstHealth) {
         final ArrayNode gateways = status.putArray("gateways");
-        addGateway(gateways, run.path("httpUrl").asText(), firstHealth)
-            .put(BINARY_ADDRESS, run.path(BINARY_ADDRESS).asText("-")).put(FIX_ADDRESS, run.path(FIX_ADDRESS).asText("-"));
-        if (run.path("mode").asText().equals("cluster")) {
+        addGateway(gateways, run.path("httpUrl").asString(), firstHealth)
+            .put(BINARY_ADDRESS, run.path(BINARY_ADDRESS).asString("-")).put(FIX_ADDRESS, run.path(FIX_ADDRESS).asString("-"));
+        if (run.path("mode").asString().equals("cluster")) {
             final Settings settings = Settings.ofRunningCluster(folder);
             for (int number = 2; number <= settings.gateways(); number++) {
                 addGateway(gateways, settings.httpUrl(number), HealthCheck.of(settings.httpUrl(number)))
@@ -232,60 +232,60 @@ public class StatusCommand implements Callable<Integer> {
     }
 
     private static String addresses(final JsonNode status, final String field) {
-        return String.join(", ", status.path("gateways").findValuesAsText(field));
+        return String.join(", ", status.path("gateways").findValuesAsString(field));
     }
 
     private static void print(final ObjectNode status, final PrintStream out) {
         if (!status.path("running").asBoolean()) {
-            out.println("nothing runs on " + status.path("data").asText());
+            out.println("nothing runs on " + status.path("data").asString());
             return;
         }
         out.printf("%-14s %-6s %8s %8s%n", "process", "state", "pid", "memory");
         for (final JsonNode process : status.path("processes")) {
-            out.printf("%-14s %-6s %8s %8s%n", process.path("role").asText(), process.path("state").asText(),
-                process.path("pid").asText("-"),
-                process.has("memoryMegabytes") ? process.path("memoryMegabytes").asText() + " MB" : "-");
+            out.printf("%-14s %-6s %8s %8s%n", process.path("role").asString(), process.path("state").asString(),
+                process.path("pid").asString("-"),
+                process.has("memoryMegabytes") ? process.path("memoryMegabytes").asString() + " MB" : "-");
         }
-        out.printf("%-14s %-6s %8s %8s%n%n", "total", "", "", status.path("memoryMegabytes").asText() + " MB");
-        status.path("ended").forEach(end -> out.println(end.asText() + "\n"));
+        out.printf("%-14s %-6s %8s %8s%n%n", "total", "", "", status.path("memoryMegabytes").asString() + " MB");
+        status.path("ended").forEach(end -> out.println(end.asString() + "\n"));
         final String row = "%-8s %-10s %6s %16s %16s %16s %9s   %s%n";
         out.printf(row, "member", "role", "term", "log position", "snapshot at", "event position", "refusals",
             "state hash @ log position");
         for (final JsonNode member : status.path("members")) {
-            out.printf(row, member.path("member").asText(), member.path("role").asText(),
-                member.path("term").asText("-"), member.path("commitPosition").asText("-"),
-                member.path("snapshotPosition").asText("-"), member.path("eventPosition").asText("-"),
-                member.path("refusals").asText("-"),
-                member.has("stateHash") ? member.path("stateHash").asText() + " @ " + member.path("stateHashPosition") : "-");
+            out.printf(row, member.path("member").asString(), member.path("role").asString(),
+                member.path("term").asString("-"), member.path("commitPosition").asString("-"),
+                member.path("snapshotPosition").asString("-"), member.path("eventPosition").asString("-"),
+                member.path("refusals").asString("-"),
+                member.has("stateHash") ? member.path("stateHash").asString() + " @ " + member.path("stateHashPosition") : "-");
         }
-        status.path(FAULTS).forEach(fault -> out.println(fault.asText()));
+        status.path(FAULTS).forEach(fault -> out.println(fault.asString()));
         for (final JsonNode member : status.path("members")) {
             if (member.has("refused")) {
-                out.println(member.path("refused").asText());
+                out.println(member.path("refused").asString());
             }
         }
         out.println();
         status.path("lagBytes").properties().forEach(
-            lag -> out.printf(Locale.ROOT, "%-12s %s bytes of events behind%n", lag.getKey(), lag.getValue().asText()));
+            lag -> out.printf(Locale.ROOT, "%-12s %s bytes of events behind%n", lag.getKey(), lag.getValue().asString()));
         final JsonNode run = status.path("run");
         if (run.isMissingNode()) {
             out.println("not ready yet");
             return;
         }
-        out.println("gateway      " + run.path("httpUrl").asText()
+        out.println("gateway      " + run.path("httpUrl").asString()
             + (status.path("gateways").path(0).path(SERVING).asBoolean() ? " serves: " : " does not serve: ")
             + status.path("health"));
         for (final JsonNode gateway : status.path("gateways")) {
             if (gateway.path("gateway").asInt() > 1) {
-                out.println("gateway-" + gateway.path("gateway").asText() + "    " + gateway.path("httpUrl").asText()
+                out.println("gateway-" + gateway.path("gateway").asString() + "    " + gateway.path("httpUrl").asString()
                     + (gateway.path("serving").asBoolean() ? " serves" : " does not serve"));
             }
         }
         out.println("binary       " + addresses(status, BINARY_ADDRESS));
         out.println("FIX          " + addresses(status, FIX_ADDRESS));
-        out.println("PostgreSQL   " + run.path("postgresUrl").asText());
-        out.println("Redis        " + run.path("redisUrl").asText().replaceFirst("//.*@", "//"));
-        out.println("cluster      UDP ports from " + run.path("clusterPortBase").asText() + " on " + Settings.HOST);
+        out.println("PostgreSQL   " + run.path("postgresUrl").asString());
+        out.println("Redis        " + run.path("redisUrl").asString().replaceFirst("//.*@", "//"));
+        out.println("cluster      UDP ports from " + run.path("clusterPortBase").asString() + " on " + Settings.HOST);
         WalletStatus.print(status.path("wallets"), out);
     }
 }

@@ -1,7 +1,5 @@
 package io.bourse.deploy.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.TargetOption;
@@ -10,6 +8,8 @@ import io.bourse.deploy.process.StartupException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -91,11 +91,11 @@ public class TopCommand implements Callable<Integer> {
         for (int i = 0; i < now.path("members").size(); i++) {
             final JsonNode each = now.path("members").get(i);
             final JsonNode earlier = before.path("members").path(i);
-            lines.add(String.format(member, each.path("member").asText(), each.path("role").asText(),
-                each.path("term").asText(each.path("role").asText().equals("LEADER") ? now.path("term").asText("-") : "-"),
+            lines.add(String.format(member, each.path("member").asString(), each.path("role").asString(),
+                each.path("term").asString(each.path("role").asString().equals("LEADER") ? now.path("term").asString("-") : "-"),
                 number(each.path("commitPosition")), bytes(earlier, each, "commitPosition", seconds),
                 number(each.path("eventPosition")), bytes(earlier, each, "eventPosition", seconds),
-                each.path("host").asText() + " " + each.path("failure").asText()).stripTrailing());
+                each.path("host").asString() + " " + each.path("failure").asString()).stripTrailing());
         }
         lines.add("");
         final String gateway = "%-30s %-16s %14s %12s %22s %22s";
@@ -104,8 +104,8 @@ public class TopCommand implements Callable<Integer> {
             final JsonNode each = now.path("gateways").get(i);
             final JsonNode health = each.path("health");
             final JsonNode earlier = before.path("gateways").path(i).path("health");
-            lines.add(String.format(gateway, each.path("httpUrl").asText(),
-                each.path(StatusCommand.SERVING).asBoolean() ? "serves" : health.path("cluster").asText("does not respond"),
+            lines.add(String.format(gateway, each.path("httpUrl").asString(),
+                each.path(StatusCommand.SERVING).asBoolean() ? "serves" : health.path("cluster").asString("does not respond"),
                 number(health.path("event_sequence")), rate(earlier, health, "event_sequence", seconds, ""),
                 lag(health, CONSUMERS.get(0)), lag(health, CONSUMERS.get(1))));
         }
@@ -131,6 +131,6 @@ public class TopCommand implements Callable<Integer> {
         final JsonNode sequence = health.path(consumer).path("event_sequence");
         return sequence.isNumber()
             ? String.format(Locale.ROOT, "%,d events", Math.max(0, health.path("event_sequence").asLong() - sequence.asLong()))
-            : health.path(consumer).path("status").asText("-");
+            : health.path(consumer).path("status").asString("-");
     }
 }

@@ -1,13 +1,13 @@
 package io.bourse.deploy.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.gateway.business.custody.WalletHealth;
 import io.bourse.gateway.business.users.RefusedException;
 import io.bourse.gateway.business.users.Registry;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.PrintStream;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public final class WalletStatus {
 
     /** The state of a network of {@link #json} as one line. */
     public static String summary(final JsonNode wallet) {
-        return wallet.path("network").asText() + " is " + wallet.path("state").asText() + (wallet.has("height")
+        return wallet.path("network").asString() + " is " + wallet.path("state").asString() + (wallet.has("height")
             ? ", at block " + wallet.path("height") + ", last reported " + wallet.path("lastRoundSeconds") + " s ago"
             : ", and its wallet sends no reports");
     }
@@ -64,9 +64,9 @@ public final class WalletStatus {
     public static void print(final JsonNode wallets, final PrintStream out) {
         for (final JsonNode wallet : wallets) {
             out.println("network      " + summary(wallet));
-            wallet.path("problems").forEach(problem -> out.println("  problem: " + problem.asText()));
+            wallet.path("problems").forEach(problem -> out.println("  problem: " + problem.asString()));
             wallet.path("waits").forEach(wait ->
-                out.println("  withdrawal " + wait.path("withdrawalId").asText() + ": " + wait.path("explanation").asText()));
+                out.println("  withdrawal " + wait.path("withdrawalId").asString() + ": " + wait.path("explanation").asString()));
         }
     }
 }

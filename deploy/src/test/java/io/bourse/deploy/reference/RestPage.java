@@ -1,9 +1,9 @@
 package io.bourse.deploy.reference;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.gateway.Wiring;
 import io.bourse.gateway.transport.http.Route;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +27,8 @@ final class RestPage {
         final Page page = new Page("REST routes", "the route table and openapi.properties").paragraph("""
             This page lists every route of `/api/v1`. A running gateway serves the same content at `/openapi.json` and `/docs`.
             [The REST API](../clients/rest.md) explains how to sign a request, and [Error codes](errors.md) lists the errors.""");
-        page.table(routes.stream().map(route -> List.of(link(route), operation(paths, route).path("summary").asText())).toList(),
+        page.table(routes.stream().map(route -> List.of(link(route), operation(paths, route).path("summary").asString()))
+            .toList(),
             "Route", "Purpose");
         routes.forEach(route -> describe(page, route, operation(paths, route)));
         return page.toString();
@@ -45,15 +46,16 @@ final class RestPage {
     private static void describe(final Page page, final Route route, final JsonNode operation) {
         final List<List<String>> request = new ArrayList<>();
         operation.path("parameters").forEach(parameter -> request.add(List.of(
-            Page.code(parameter.path("name").asText()), parameter.path("in").asText(), parameter.path("description").asText())));
+            Page.code(parameter.path("name").asString()), parameter.path("in").asString(),
+                parameter.path("description").asString())));
         fields("", operation.at("/requestBody" + JSON_SCHEMA))
             .forEach(field -> request.add(List.of(field.get(0), "body", field.get(2))));
         final JsonNode response = operation.at("/responses/200" + JSON_SCHEMA);
         final JsonNode object = response.has("oneOf") ? response.at("/oneOf/0") : element(response);
 
-        final String[] paragraphs = operation.path("description").asText().split("\n\n");
+        final String[] paragraphs = operation.path("description").asString().split("\n\n");
         page.heading(2, route.method() + " " + route.path())
-            .paragraph(Page.sentence(operation.path("summary").asText()) + " " + paragraphs[0])
+            .paragraph(Page.sentence(operation.path("summary").asString()) + " " + paragraphs[0])
             .paragraph(paragraphs[1])
             .table(request, "Request field", "In", "Description")
             .paragraph(response.has("items") ? "The response is an array of objects with these fields." : "")
@@ -66,7 +68,7 @@ final class RestPage {
         object.path("properties").properties().forEach(property -> {
             final JsonNode element = element(property.getValue());
             final String name = prefix + property.getKey() + (property.getValue().has("items") ? "[]" : "");
-            final String description = property.getValue().path("description").asText(element.path("description").asText());
+            final String description = property.getValue().path("description").asString(element.path("description").asString());
             rows.add(List.of(Page.code(name), type(element), description));
             rows.addAll(fields(name + ".", element));
         });
@@ -79,6 +81,6 @@ final class RestPage {
 
     private static String type(final JsonNode schema) {
         final JsonNode type = schema.has("enum") ? schema.path("enum") : schema.path("type");
-        return type.isArray() ? type.valueStream().map(JsonNode::asText).collect(Collectors.joining(", ")) : type.asText();
+        return type.isArray() ? type.valueStream().map(JsonNode::asString).collect(Collectors.joining(", ")) : type.asString();
     }
 }

@@ -5,13 +5,13 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class RoleLogTest {
         assertEquals(1, output.toString().lines().count());
         final JsonNode entry = new ObjectMapper().readTree(output.toString());
         assertEquals(List.of("WARN", "member 2 says \"no\"", "2", "two\nlines"), Stream.of(
-            "/level", "/formattedMessage", "/arguments/0", "/throwable/message").map(path -> entry.at(path).asText()).toList());
+            "/level", "/formattedMessage", "/arguments/0", "/throwable/message").map(path -> entry.at(path).asString()).toList());
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.bourse.gateway.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.transport.request.Json;
+import tools.jackson.databind.JsonNode;
 
 import java.net.http.HttpResponse;
 import java.util.HashSet;
@@ -74,15 +74,17 @@ final class AnswerCheck {
             default -> value.getNodeType().name().toLowerCase(Locale.ROOT);
         };
         require(texts(schema.path("type")).contains(type), where, value, schema);
-        require(!schema.has("enum") || texts(schema.path("enum")).contains(value.asText()), where, value, schema);
-        require(!schema.has("pattern") || value.isNull() || value.asText().matches(schema.path("pattern").asText()), where, value,
+        require(!schema.has("enum") || texts(schema.path("enum")).contains(value.asString()), where, value, schema);
+        require(!schema.has("pattern") || value.isNull() || value.asString().matches(schema.path("pattern").asString()), where,
+            value,
             schema);
         value.forEach(element -> {
             if (value.isArray()) {
                 check(schema.path("items"), element, where + "[]");
             }
         });
-        schema.path("required").forEach(name -> require(value.has(name.asText()), where + '.' + name.asText(), value, schema));
+        schema.path("required")
+            .forEach(name -> require(value.has(name.asString()), where + '.' + name.asString(), value, schema));
         if (value.isObject() && schema.has("properties")) {
             value.properties().forEach(field -> {
                 final String name = where + '.' + field.getKey();
@@ -102,9 +104,9 @@ final class AnswerCheck {
     private static Set<String> texts(final JsonNode textOrTexts) {
         final Set<String> texts = new HashSet<>();
         if (textOrTexts.isArray()) {
-            textOrTexts.forEach(text -> texts.add(text.asText()));
+            textOrTexts.forEach(text -> texts.add(text.asString()));
         } else {
-            texts.add(textOrTexts.asText());
+            texts.add(textOrTexts.asString());
         }
         return texts;
     }

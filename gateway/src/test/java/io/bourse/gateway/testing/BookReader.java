@@ -1,6 +1,6 @@
 package io.bourse.gateway.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.Map;
@@ -48,8 +48,8 @@ public final class BookReader {
 
     private static void put(final String side, final JsonNode changes, final Map<String, BigDecimal> levels) {
         for (final JsonNode level : changes) {
-            final String key = side + new BigDecimal(level.path(0).asText()).stripTrailingZeros().toPlainString();
-            final BigDecimal quantity = new BigDecimal(level.path(1).asText()).stripTrailingZeros();
+            final String key = side + new BigDecimal(level.path(0).asString()).stripTrailingZeros().toPlainString();
+            final BigDecimal quantity = new BigDecimal(level.path(1).asString()).stripTrailingZeros();
             if (quantity.signum() == 0) {
                 levels.remove(key);
             } else {

@@ -1,7 +1,7 @@
 package io.bourse.gateway.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.util.Map;
 
@@ -21,7 +21,7 @@ public final class FuturesStream implements AutoCloseable {
     /** Skips to the next event of a kind. */
     public JsonNode await(final String kind) throws InterruptedException {
         JsonNode event = socket.awaitStream(key);
-        while (!kind.equals(event.findPath("e").asText())) {
+        while (!kind.equals(event.findPath("e").asString())) {
             event = socket.awaitStream(key);
         }
         return event;

@@ -1,6 +1,6 @@
 package io.bourse.gateway.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
@@ -48,7 +48,7 @@ public final class SoftwarePasskey {
 
     /** Answer to creation options, as POST /user/passkeys takes it. */
     public Map<String, String> create(final JsonNode options) throws Exception {
-        userHandle = Base64.getUrlDecoder().decode(options.path("user").path("id").asText());
+        userHandle = Base64.getUrlDecoder().decode(options.path("user").path("id").asString());
         final ByteArrayOutputStream attestation = new ByteArrayOutputStream();
         attestation.write(hex("a363666d74646e6f6e656761747453746d74a068617574684461746159"));
         final byte[] data = authenticatorData(flags | HAS_CREDENTIAL, credential());
@@ -85,7 +85,8 @@ public final class SoftwarePasskey {
 
     /** Client data of a ceremony. */
     public byte[] clientData(final String type, final JsonNode options) {
-        return ("{\"type\":\"" + type + "\",\"challenge\":\"" + options.path("challenge").asText() + "\",\"origin\":\"" + origin +
+        return ("{\"type\":\"" + type + "\",\"challenge\":\"" + options.path("challenge")
+            .asString() + "\",\"origin\":\"" + origin +
             "\",\"crossOrigin\":false}").getBytes(StandardCharsets.UTF_8);
     }
 

@@ -1,7 +1,7 @@
 package io.bourse.gateway.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -119,7 +119,7 @@ public final class WebSocketClient implements AutoCloseable {
             if (last) {
                 try {
                     final JsonNode message = JSON.readTree(text.toString());
-                    queue(message.path("stream").asText(REPLY)).add(message);
+                    queue(message.path("stream").asString(REPLY)).add(message);
                 } catch (final IOException ex) {
                     throw new IllegalStateException("not JSON: " + text, ex);
                 }

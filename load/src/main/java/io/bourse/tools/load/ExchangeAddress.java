@@ -1,6 +1,5 @@
 package io.bourse.tools.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.AeronConnection;
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterAgentConfiguration;
@@ -10,6 +9,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ public record ExchangeAddress(Path dataFolder, JsonNode json) {
     }
 
     ClusterEndpoints cluster() {
-        return new ClusterEndpoints(json.path("clusterHosts").valueStream().map(JsonNode::asText).toList(),
+        return new ClusterEndpoints(json.path("clusterHosts").valueStream().map(JsonNode::asString).toList(),
             json.path("clusterPortBase").asInt());
     }
 
@@ -95,16 +95,16 @@ public record ExchangeAddress(Path dataFolder, JsonNode json) {
     /** Opens a new connection to the PostgreSQL of the exchange. */
     Connection connectToPostgres() throws IOException, SQLException {
         final JsonNode passwordFile = json.path("postgresPasswordFile");
-        final String password = passwordFile.isTextual() ? Files.readString(Path.of(passwordFile.asText())).strip() : null;
+        final String password = passwordFile.isString() ? Files.readString(Path.of(passwordFile.asString())).strip() : null;
         return DriverManager.getConnection(text("postgresUrl"), text("postgresUser"), password);
     }
 
     private String text(final String field) {
         final JsonNode value = json.path(field);
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw new LoadException(dataFolder.resolve(RUN_FILE) + " does not contain " + field +
                 "; it was written by another version");
         }
-        return value.asText();
+        return value.asString();
     }
 }

@@ -1,10 +1,10 @@
 package io.bourse.tools.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ public record LoadMarket(ExchangeAddress exchange, Instrument instrument, long m
             final JsonNode bid = depth.path("bids").path(0).path(0);
             final JsonNode ask = depth.path("asks").path(0).path(0);
             return new LoadMarket(exchange, instrument, bid.isMissingNode() || ask.isMissingNode() ? DEFAULT_MIDDLE_TICKS :
-                (instrument.parsePrice(bid.asText()) + instrument.parsePrice(ask.asText())) / 2,
+                (instrument.parsePrice(bid.asString()) + instrument.parsePrice(ask.asString())) / 2,
                 !bid.isMissingNode() || !ask.isMissingNode());
         } catch (final MarketDataException e) {
             throw new LoadException("market data does not respond at Redis (" + e.getMessage() + "); is the exchange up?", e);
@@ -61,7 +61,7 @@ public record LoadMarket(ExchangeAddress exchange, Instrument instrument, long m
         for (int i = 0; i < count; i++) {
             final JsonNode user = post(rest, "/api/v1/users", Map.of());
             users[i] = RestClient.signed(exchange.httpUrl(),
-                user.path("user_id").asText(), user.path("api_key").asText(), user.path("api_secret").asText());
+                user.path("user_id").asString(), user.path("api_key").asString(), user.path("api_secret").asString());
             for (final String asset : new String[]{instrument.base().symbol(), instrument.quote().symbol()}) {
                 post(rest, "/api/v1/user/deposit", Map.of("user_id", users[i].userId(), "asset", asset, "quantity",
                     AMOUNT, "idempotency_key", "load-" + asset));

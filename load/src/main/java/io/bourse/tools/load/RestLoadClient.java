@@ -1,8 +1,8 @@
 package io.bourse.tools.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.URI;
@@ -96,7 +96,7 @@ public final class RestLoadClient extends SocketLoadClient {
 
     private static long restingOrderId(final String body) throws IOException {
         final JsonNode json = RestClient.JSON.readTree(body);
-        final String status = json.path("order_status").asText();
+        final String status = json.path("order_status").asString();
         return status.equals("NEW") || status.equals("PARTIALLY_FILLED") ? json.path("order_id").asLong() : 0;
     }
 }

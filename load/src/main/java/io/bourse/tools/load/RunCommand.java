@@ -1,6 +1,5 @@
 package io.bourse.tools.load;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.AeronConnection;
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
@@ -9,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.io.PrintStream;

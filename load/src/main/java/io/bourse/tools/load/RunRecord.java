@@ -1,7 +1,9 @@
 package io.bourse.tools.load;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +37,8 @@ record RunRecord(
     String run, String file, String fileSha256, String market, int instrumentId, String startedAt, int messages, int window,
     double seconds, double messagesPerSecond, Map<String, Double> latencyUs, Map<String, Long> results, long buyAccountId,
     long sellAccountId, long firstEventSequence, long lastEventSequence) {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON =
+        JsonMapper.builderWithJackson2Defaults().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final String FOLDER = "load";
     private static final String SUFFIX = ".json";
 
@@ -43,7 +46,7 @@ record RunRecord(
     Path write(final Path dataFolder) throws IOException {
         final Path file = dataFolder.resolve(FOLDER).resolve(run + SUFFIX);
         Files.createDirectories(file.getParent());
-        JSON.writeValue(file.toFile(), this);
+        Files.write(file, JSON.writeValueAsBytes(this));
         return file;
     }
 
@@ -65,7 +68,7 @@ record RunRecord(
     private static RunRecord read(final Path file) {
         try {
             return JSON.readValue(file.toFile(), RunRecord.class);
-        } catch (final IOException e) {
+        } catch (final JacksonException e) {
             throw new LoadException("cannot read " + file + ": " + e.getMessage(), e);
         }
     }

@@ -1,6 +1,5 @@
 package io.bourse.benchmarks;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
 import io.bourse.client.rest.EventFeedClient;
 import io.bourse.client.rest.RestClient;
@@ -8,6 +7,7 @@ import io.bourse.tools.load.ExchangeAddress;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadResult;
 import org.HdrHistogram.Histogram;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.time.Duration;

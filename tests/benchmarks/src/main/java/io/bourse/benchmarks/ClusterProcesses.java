@@ -1,11 +1,11 @@
 package io.bourse.benchmarks;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.process.Processes;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,8 +77,8 @@ final class ClusterProcesses implements AutoCloseable {
 
     RestClient operator() throws IOException {
         final JsonNode key = RestClient.JSON.readTree(data().resolve("demo-credentials.json").toFile()).path("operator");
-        return RestClient.signed("http://" + HOST + ":" + port(HTTP_PORT), "", key.path("api_key").asText(),
-            key.path("api_secret").asText());
+        return RestClient.signed("http://" + HOST + ":" + port(HTTP_PORT), "", key.path("api_key").asString(),
+            key.path("api_secret").asString());
     }
 
     JsonNode health() {

@@ -1,12 +1,12 @@
 package io.bourse.benchmarks;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.benchmarks.ClusterMeasurement.Results;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
 import io.bourse.tools.load.PercentilePlot;
 import org.HdrHistogram.Histogram;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.PrintWriter;
 import java.util.Comparator;

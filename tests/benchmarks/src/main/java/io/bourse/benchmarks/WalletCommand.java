@@ -147,7 +147,7 @@ final class WalletCommand implements Callable<Integer> {
 
     private void pay(final NetworkAgent wallet) throws IOException {
         final RestClient operator = exchange.client(DemoSetup.OPERATOR);
-        final String hot = operator.get("/api/v1/admin/networks/B/addresses").ok().json().at("/0/address").asText();
+        final String hot = operator.get("/api/v1/admin/networks/B/addresses").ok().json().at("/0/address").asString();
         chain.send(chain.account(1), null, hot, Integer.toString(withdrawals + 1));
         chain.mine(3);
         operator.post("/api/v1/admin/users/" + alice.key().userId() + "/deposit",
@@ -171,7 +171,7 @@ final class WalletCommand implements Callable<Integer> {
             round(wallet);
             chain.mine(1);
         }
-        final long nonces = Long.decode(chain.node().call("eth_getTransactionCount", hot, "latest").asText());
+        final long nonces = Long.decode(chain.node().call("eth_getTransactionCount", hot, "latest").asString());
         final BigDecimal paid = chain.balance(null, OUTSIDE).stripTrailingZeros();
         progress.step(paid.toPlainString() + " ether were paid in " + count + " blocks, with the nonces 0 to " + (nonces - 1));
         if (nonces != withdrawals || paid.compareTo(BigDecimal.valueOf(withdrawals)) != 0) {

@@ -1,9 +1,9 @@
 package io.bourse.benchmarks;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.benchmarks.ClusterMeasurement.Results;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.bourse.simulator;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.simulator.loader.Run;
 import io.bourse.simulator.loader.Simulator;
 import io.bourse.simulator.loader.Subject;
@@ -11,6 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.PrintWriter;
 import java.util.Map;
@@ -62,7 +61,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws JsonProcessingException {
+    public Integer call() {
         if (faultCount < 0 || faultCount > FAULTS_MAX) {
             throw new ParameterException(spec.commandLine(), "--faults must be from 0 to 20,000, not " + faultCount +
                 ". For a longer search, use --minutes.");

@@ -1,13 +1,13 @@
 package io.bourse.simulator;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.simulator.loader.Subject;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -40,7 +40,7 @@ final class RepeatabilityTest {
         final ObjectNode first = simulate(subject, ONE_MACHINE);
         final ObjectNode second = simulate(subject, ANOTHER_MACHINE);
 
-        assertNotEquals("0000000000000000", first.required("trace_hash").asText(), "the hash covers nothing");
+        assertNotEquals("0000000000000000", first.required("trace_hash").asString(), "the hash covers nothing");
         assertEquals(first.required("trace_hash"), second.required("trace_hash"),
             () -> "the runs differ; compare two outputs of ./bourse simulate --trace " + String.join(" ", arguments(subject)));
         assertEquals(first.without("real_seconds").toString(), second.without("real_seconds").toString());

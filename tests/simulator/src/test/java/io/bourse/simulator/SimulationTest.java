@@ -1,7 +1,5 @@
 package io.bourse.simulator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.Figures;
 import io.bourse.simulator.loader.Run;
 import io.bourse.simulator.loader.Simulator;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -114,7 +114,7 @@ final class SimulationTest {
 
         assertEquals(0, other.waitFor(), printed::toString);
         assertEquals("[]", printed.get("violations").toString());
-        assertEquals(run.traceHash(), printed.get("trace_hash").asText());
+        assertEquals(run.traceHash(), printed.get("trace_hash").asString());
         assertNotEquals(otherSeedsHash, run.traceHash());
     }
 

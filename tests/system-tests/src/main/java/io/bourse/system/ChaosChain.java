@@ -1,8 +1,8 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.demo.scenes.LocalChain;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -71,7 +71,7 @@ final class ChaosChain implements AutoCloseable {
         token = chain.createToken(owner);
         exchange.startWallet(CHAINS.formatted(chain.url(), TERMS, token, TERMS));
         Await.until("the first statements of the wallet", PATIENCE, () -> ailment(0).isEmpty());
-        final String hot = operator.get("/api/v1/admin/networks/CHAIN/addresses").ok().json().at("/0/address").asText();
+        final String hot = operator.get("/api/v1/admin/networks/CHAIN/addresses").ok().json().at("/0/address").asString();
         ASSETS.forEach(asset -> chain.send(owner, contract(asset), hot, HOT_COINS));
     }
 
@@ -100,7 +100,7 @@ final class ChaosChain implements AutoCloseable {
         if (statements.valueStream().filter(it -> it.get("height").asLong() > height).count() < ASSETS.size()) {
             return "the wallet has sent no new statement";
         }
-        return statements.valueStream().allMatch(it -> it.get("difference").asText().equals("0")) ? ""
+        return statements.valueStream().allMatch(it -> it.get("difference").asString().equals("0")) ? ""
             : "the wallet's coins differ from the ledger: " + statements;
     }
 
@@ -139,7 +139,7 @@ final class ChaosChain implements AutoCloseable {
      */
     private void bookExecuted() {
         for (final Deposit it : List.copyOf(unexecuted)) {
-            if (chain.node().call("eth_getTransactionReceipt", it.transactionId()).path("status").asText().equals("0x1")) {
+            if (chain.node().call("eth_getTransactionReceipt", it.transactionId()).path("status").asString().equals("0x1")) {
                 books.merge(it.holder(), new Books(it.quantity(), 0), Books::plus);
                 unexecuted.remove(it);
                 executed.add(it);

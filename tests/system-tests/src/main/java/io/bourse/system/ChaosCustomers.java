@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -203,7 +203,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     /** A missing node if the customer never had the asset. */
     private JsonNode balance(final Customer it, final String asset) {
         return answer(at -> it.key.at(at).get(BALANCES)).json().valueStream()
-            .filter(each -> each.get("asset").asText().equals(asset)).findFirst().orElse(MissingNode.getInstance());
+            .filter(each -> each.get("asset").asString().equals(asset)).findFirst().orElse(MissingNode.getInstance());
     }
 
     private Customer signUp() {
@@ -252,7 +252,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
         for (final JsonNode event : wallet.takeUntold()) {
             final Map<String, ?> outcome =
                 Map.of("outcome", ChaosWallet.pays(event.path("quantity").asLong()) ? "settle" : "reject");
-            answer(at -> custodian.at(at).post("/api/v1/admin/withdrawals/" + event.path("withdrawal_id").asText(), outcome),
+            answer(at -> custodian.at(at).post("/api/v1/admin/withdrawals/" + event.path("withdrawal_id").asString(), outcome),
                 200, 404);
         }
     }

@@ -71,7 +71,7 @@ final class ChaosFutures {
         final List<String> violations = new ArrayList<>();
         final int decimals = DemoMarket.ASSETS.get(MARKET.quote());
         final long wallets = traders.stream().mapToLong(trader -> Scaled.units(trader.get("/api/v1/futures/account").ok().json()
-            .at("/wallets/0/wallet_balance").asText("0"), decimals)).sum();
+            .at("/wallets/0/wallet_balance").asString("0"), decimals)).sum();
         final long fund = database.number("select sum(isolated_balance) from positions");
         final long fees = database.number("select sum(maker_fee + taker_fee) from trades where instrument_id in" +
             " (select instrument_id from positions)");

@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.node.ClusterNode;
@@ -9,6 +8,7 @@ import io.bourse.node.recording.ClusterAudit;
 import io.bourse.node.recording.OracleAudit;
 import io.bourse.system.Attempt.Outcome;
 import io.bourse.system.Observed.StoredTrade;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -152,9 +152,9 @@ final class ChaosInvariants {
                 final JsonNode depth = reader.get("/api/v1/depth?symbol=" + MARKET + "&limit=1000").ok().json();
                 final Map<String, Long> shown = new HashMap<>();
                 depth.path("bids").forEach(level -> shown.put(
-                    "bid " + Scaled.units(level.get(0).asText(), 2), Scaled.units(level.get(1).asText(), 3)));
+                    "bid " + Scaled.units(level.get(0).asString(), 2), Scaled.units(level.get(1).asString(), 3)));
                 depth.path("asks").forEach(level -> shown.put(
-                    "ask " + Scaled.units(level.get(0).asText(), 2), Scaled.units(level.get(1).asText(), 3)));
+                    "ask " + Scaled.units(level.get(0).asString(), 2), Scaled.units(level.get(1).asString(), 3)));
                 if (!shown.equals(expected)) {
                     differences.add("I9 depth is " + shown + ", open orders sum to " + expected);
                 }
@@ -182,7 +182,7 @@ final class ChaosInvariants {
                 // Use monthly bars: if a clock was set forward, there are trades in future minutes.
                 for (final JsonNode bar : RestClient.anonymous(exchange.gatewayUrl("g1"))
                     .get("/api/v1/klines?symbol=" + MARKET + "&interval=1M&startTime=0").ok().json()) {
-                    sum = sum.add(new BigDecimal(bar.path("volume").asText("0")));
+                    sum = sum.add(new BigDecimal(bar.path("volume").asString("0")));
                 }
                 shown[0] = sum;
                 return sum.compareTo(traded) == 0;
@@ -267,6 +267,6 @@ final class ChaosInvariants {
     }
 
     private static BigDecimal number(final JsonNode row, final String field) {
-        return new BigDecimal(row.path(field).asText());
+        return new BigDecimal(row.path(field).asString());
     }
 }

@@ -1,8 +1,8 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,13 +75,13 @@ final class ChaosWallet implements AutoCloseable {
     }
 
     private synchronized void onEvent(final JsonNode event) {
-        final JsonNode before = events.putIfAbsent(event.path("event_id").asText(), event);
+        final JsonNode before = events.putIfAbsent(event.path("event_id").asString(), event);
         final long quantity = event.path("quantity").asLong();
         if (before == null) {
             untold.add(event);
             if (pays(quantity)) {
                 holding -= quantity;
-                paidByAddress.merge(event.path("address").asText(), quantity, Long::sum);
+                paidByAddress.merge(event.path("address").asString(), quantity, Long::sum);
             }
         } else if (!before.equals(event)) {
             violations.add("I18 one event id was sent for " + before + " and for " + event);

@@ -1,6 +1,6 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -137,6 +137,6 @@ final class DepthBook {
     }
 
     private static BigDecimal decimal(final JsonNode text) {
-        return new BigDecimal(text.asText()).stripTrailingZeros();
+        return new BigDecimal(text.asString()).stripTrailingZeros();
     }
 }

@@ -1,10 +1,10 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.Observed.Balance;
 import io.bourse.system.Observed.OpenOrder;
 import io.bourse.system.Observed.Totals;
+import tools.jackson.databind.JsonNode;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ final class ExchangeObserver {
     }
 
     private static long units(final JsonNode row, final String field, final int decimals) {
-        return Scaled.units(row.path(field).asText(), decimals);
+        return Scaled.units(row.path(field).asString(), decimals);
     }
 
     private static void readOpenOrders(final RestClient user, final Map<Long, OpenOrder> openOrders) {
@@ -83,8 +83,8 @@ final class ExchangeObserver {
             for (final JsonNode order : page) {
                 after = Math.max(after, order.path("order_id").asLong());
                 openOrders.put(order.path("order_id").asLong(), new OpenOrder(order.path("order_id").asLong(),
-                    order.path("client_order_id").asText(), Scaled.units(order.path("quantity").asText(), LOT_DECIMALS),
-                    Scaled.units(order.path("filled_quantity").asText(), LOT_DECIMALS)));
+                    order.path("client_order_id").asString(), Scaled.units(order.path("quantity").asString(), LOT_DECIMALS),
+                    Scaled.units(order.path("filled_quantity").asString(), LOT_DECIMALS)));
             }
             if (page.size() < PAGE) {
                 return;
@@ -96,7 +96,7 @@ final class ExchangeObserver {
         final RestClient user, final long accountId, final Map<String, Integer> assets,
         final Map<Integer, Integer> decimals, final List<Balance> balances) {
         for (final JsonNode balance : user.get("/api/v1/user/balances").ok().json()) {
-            final int assetId = assets.get(balance.path("asset").asText());
+            final int assetId = assets.get(balance.path("asset").asString());
             balances.add(new Balance(accountId, assetId, units(balance, "available", decimals.get(assetId)),
                 units(balance, "locked", decimals.get(assetId))));
         }

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.time.Duration;
 import java.util.List;
@@ -84,7 +84,7 @@ final class MarketWatch implements Runnable {
             violations.add(url + ": trade " + tradeId + " follows trade " + newestTradeId);
         }
         newestTradeId = tradeId;
-        final String told = data.path("p").asText() + " x " + data.path("q").asText();
+        final String told = data.path("p").asString() + " x " + data.path("q").asString();
         final String before = trades.putIfAbsent(tradeId, told);
         if (before != null && !before.equals(told)) {
             violations.add(url + ": trade " + tradeId + " was " + before + ", then " + told);

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ final class PublishedRuns {
                 runs.add(RestClient.JSON.readTree(file.toFile()));
             }
         }
-        runs.sort(Comparator.comparing(run -> run.path("durability").asText() + leaderTimeoutMs(run)));
+        runs.sort(Comparator.comparing(run -> run.path("durability").asString() + leaderTimeoutMs(run)));
         return runTable(runs) + "\n" + kindTable(runs) + coldStarts(runs);
     }
 
@@ -71,8 +71,8 @@ final class PublishedRuns {
             "p50 / p99 ms | violations |\n|---|---|---|--:|--:|--:|--:|--:|--:|--:|--:|\n");
         for (final JsonNode run : runs) {
             table.append(String.format("| %s, %d ms | %s | %s | %d | %d | %d | %d | %d | %d | %.1f / %.0f | %d |%n",
-                run.path("durability").asText(), leaderTimeoutMs(run), run.path("seed").asText(),
-                run.path("commit").asText(), run.path("faultCount").asLong(),
+                run.path("durability").asString(), leaderTimeoutMs(run), run.path("seed").asString(),
+                run.path("commit").asString(), run.path("faultCount").asLong(),
                 run.path("sent").asLong(), run.path("acknowledged").asLong(), run.path("rejected").asLong(),
                 run.path("unknown").asLong(), run.path("trades").asLong(), run.path("p50Ms").asDouble(),
                 run.path("p99Ms").asDouble(), run.path("violations").size()));
@@ -114,7 +114,7 @@ final class PublishedRuns {
     private static String coldStarts(final List<JsonNode> runs) {
         final Map<String, List<JsonNode>> byKind = new TreeMap<>();
         runs.forEach(run -> run.path("coldStarts").forEach(
-            start -> byKind.computeIfAbsent(start.path("kind").asText(), kind -> new ArrayList<>()).add(start)));
+            start -> byKind.computeIfAbsent(start.path("kind").asString(), kind -> new ArrayList<>()).add(start)));
         final StringBuilder table = new StringBuilder(byKind.isEmpty() ? "" :
             "\n| cold start by | how often | leader after the last member's start, median, ms | at most, ms |" +
             " all gateways later, median, ms | at most, ms |\n|---|--:|--:|--:|--:|--:|\n");

@@ -62,7 +62,7 @@ final class RecoveryUsers {
         final var key = RestClient.JSON.readTree(file.toFile());
         final DemoCredentials credentials = DemoCredentials.open(folder.resolve("credentials.json"));
         credentials.put(DemoSetup.OPERATOR, new DemoCredentials.Credential(
-            key.path("user_id").asText(), key.path("api_key").asText(), key.path("api_secret").asText()));
+            key.path("user_id").asString(), key.path("api_key").asString(), key.path("api_secret").asString()));
         final RestClient anonymous = RestClient.anonymous(site.gatewayUrls().getFirst());
         final DemoSetup setup = new DemoSetup(anonymous, credentials);
         setup.run();

@@ -1,10 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -138,12 +137,12 @@ final class StreamClient implements WebSocket.Listener, AutoCloseable {
                 answers.add(message);
                 return;
             }
-            final Frame frame = new Frame(message.path("stream").asText(), message.path("data"), nowNs);
+            final Frame frame = new Frame(message.path("stream").asString(), message.path("data"), nowNs);
             if (isKeeping) {
                 frames.add(frame);
             }
             listeners.forEach(listener -> listener.accept(frame));
-        } catch (final JsonProcessingException | RuntimeException ex) {
+        } catch (final RuntimeException ex) {
             faults.add("cannot read " + text + ": " + ex);
         }
     }

@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.system.Attempt.Outcome;
+import tools.jackson.databind.JsonNode;
 
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -135,7 +135,7 @@ final class Trader extends ChaosTrader {
             Scaled.units(order.get("price").toString(), TICK_DECIMALS),
             Scaled.units(order.get("quantity").toString(), LOT_DECIMALS), outcome,
             isTaken ? answer.json().path("order_id").asLong() : 0,
-            isTaken ? Scaled.units(answer.json().path("executed_quantity").asText("0"), LOT_DECIMALS) : 0,
+            isTaken ? Scaled.units(answer.json().path("executed_quantity").asString("0"), LOT_DECIMALS) : 0,
             sentNs, nowNs, answer.toString());
     }
 
@@ -181,8 +181,8 @@ final class Trader extends ChaosTrader {
         final Answer answer = answerOf(() -> client.get("/api/v1/user/balances"));
         if (answer.isOk()) {
             for (final JsonNode balance : answer.json()) {
-                if (new BigDecimal(balance.path("available").asText()).signum() < 0 ||
-                    new BigDecimal(balance.path("locked").asText()).signum() < 0) {
+                if (new BigDecimal(balance.path("available").asString()).signum() < 0 ||
+                    new BigDecimal(balance.path("locked").asString()).signum() < 0) {
                     complaints.add("negative balance of account " + accountId + ": " + balance);
                 }
             }

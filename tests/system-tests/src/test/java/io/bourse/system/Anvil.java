@@ -1,12 +1,12 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.deploy.demo.scenes.LocalChain;
 import io.bourse.testing.FreePorts;
 import org.web3j.crypto.Hash;
 import org.web3j.crypto.SignedRawTransaction;
 import org.web3j.crypto.TransactionDecoder;
 import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -86,7 +86,7 @@ final class Anvil implements AutoCloseable {
             data.append("%064x".formatted(each instanceof final Integer coins ? units(coins) : Numeric.toBigInt((String) each)));
         }
         return call("eth_sendTransaction", Map.of("from", owner, "to", contract, "gas", "0x80000", "data", data.toString(),
-            "value", "0x" + units(ether).toString(16))).asText();
+            "value", "0x" + units(ether).toString(16))).asString();
     }
 
     /** Takes back the newest blocks, and returns their signed transactions, which the node forgets. */
@@ -94,7 +94,7 @@ final class Anvil implements AutoCloseable {
         final long height = chain.height();
         final List<String> signed = LongStream.rangeClosed(height - depth + 1, height).boxed()
             .flatMap(each -> call("eth_getBlockByNumber", "0x" + Long.toHexString(each), false).get("transactions").valueStream())
-            .map(id -> call("eth_getRawTransactionByHash", id.asText()).asText()).toList();
+            .map(id -> call("eth_getRawTransactionByHash", id.asString()).asString()).toList();
         call("anvil_rollback", depth);
         assertEquals(height - depth, chain.height());
         // Otherwise the next block could be the same again.

@@ -63,7 +63,7 @@ abstract class BitcoinCases {
 
     @Test
     void shouldShowPendingDepositsAndCreditEachFinalOutputOnce() {
-        final String replaced = outside.call("sendtoaddress", alice.depositAddress(coin), "1").asText();
+        final String replaced = outside.call("sendtoaddress", alice.depositAddress(coin), "1").asString();
         work();
         assertEquals(List.of("1 PENDING"), deposits(alice, coin));
         outside.call("bumpfee", replaced);
@@ -87,12 +87,12 @@ abstract class BitcoinCases {
             outside.call("sendtoaddress", alice.depositAddress(coin), "1");
         }
         wallet.blocks(3);
-        final String address = outside.call("getnewaddress", "", "bech32").asText();
+        final String address = outside.call("getnewaddress", "", "bech32").asString();
         for (final String wrong : List.of(address.substring(0, address.length() - 1), Anvil.newAddress(),
             "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2")) {
             alice.session().post("/api/v1/user/addresses", Map.of("asset", coin, "address", wrong)).refused(400);
         }
-        alice.withdraw(coin, alice.save(coin, outside.call("getnewaddress", "", "legacy").asText()), "0.00100545").refused(400);
+        alice.withdraw(coin, alice.save(coin, outside.call("getnewaddress", "", "legacy").asString()), "0.00100545").refused(400);
         final String cancelled = withdraw(alice, coin, address, "1.5");
         wallet.work();
         rig.operator().post("/api/v1/admin/withdrawals/" + cancelled, Map.of("outcome", "reject")).ok();
@@ -102,15 +102,15 @@ abstract class BitcoinCases {
         for (int steps = 0; wallet.killAfter(steps); steps++) {
             assertTrue(outside.call("getrawmempool").size() <= 1);
         }
-        final String cheap = withdrawal(alice, id).get("transaction_id").asText();
+        final String cheap = withdrawal(alice, id).get("transaction_id").asString();
         wallet.restoreRecords(new byte[0]);
         wallet.work();
         for (int i = 0; i < 2; i++) {
-            outside.call("generateblock", outside.call("getnewaddress").asText(), List.of());
+            outside.call("generateblock", outside.call("getnewaddress").asString(), List.of());
         }
         wallet.work();
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
-        assertNotEquals(cheap, withdrawal(alice, id).get("transaction_id").asText());
+        assertNotEquals(cheap, withdrawal(alice, id).get("transaction_id").asString());
         assertCoins("0.499", outside.call("getreceivedbyaddress", address).decimalValue());
         assertEquals(List.of("1 CREDITED", "1 CREDITED"), deposits(alice, coin));
         assertCoins("1.5", alice.balance(coin));
@@ -123,10 +123,10 @@ abstract class BitcoinCases {
         outside.call("sendtoaddress", alice.depositAddress(coin), "0.5");
         wallet.blocks(3);
         // The recipient gets 0.99995 of the larger coin.
-        final String id = withdraw(alice, coin, outside.call("getnewaddress", "", "p2sh-segwit").asText(), "1.00095");
+        final String id = withdraw(alice, coin, outside.call("getnewaddress", "", "p2sh-segwit").asString(), "1.00095");
         wallet.work();
         assertEquals(1,
-            outside.call("getrawtransaction", withdrawal(alice, id).get("transaction_id").asText(), true).get("vout").size());
+            outside.call("getrawtransaction", withdrawal(alice, id).get("transaction_id").asString(), true).get("vout").size());
         wallet.blocks(3);
         wallet.assertBooksAgree();
     }
@@ -154,7 +154,7 @@ abstract class BitcoinCases {
         outside.call("sendtoaddress", alice.depositAddress(coin), "100");
         wallet.blocks(3);
         final List<String> ids =
-            Stream.generate(() -> withdraw(alice, coin, outside.call("getnewaddress").asText(), "1")).limit(5).toList();
+            Stream.generate(() -> withdraw(alice, coin, outside.call("getnewaddress").asString(), "1")).limit(5).toList();
         wallet.work();
         rig.operator().post("/api/v1/admin/withdrawals/" + ids.getLast(), Map.of("outcome", "reject")).ok();
         wallet.work();
@@ -174,7 +174,7 @@ abstract class BitcoinCases {
         }
         mine(3);
         wallet.work();
-        final String id = withdraw(alice, coin, outside.call("getnewaddress").asText(), "12");
+        final String id = withdraw(alice, coin, outside.call("getnewaddress").asString(), "12");
         assertEquals(WaitReason.MOVING_COINS, wallet.round().waits().get(id));
         wallet.blocks(6);
         assertEquals("SETTLED", status(alice, id));
@@ -191,7 +191,7 @@ abstract class BitcoinCases {
             wallet.assertBooksAgree();
         }
         wallet.restoreRecords(new byte[0]);
-        final String id = withdraw(alice, coin, outside.call("getnewaddress").asText(), "1");
+        final String id = withdraw(alice, coin, outside.call("getnewaddress").asString(), "1");
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
         assertCoins("49", alice.balance(coin));
         wallet.assertBooksAgree();
@@ -201,11 +201,11 @@ abstract class BitcoinCases {
     void shouldOutbidWhatARecipientHasBuiltOnAPaymentOrSayWhyNot() {
         outside.call("sendtoaddress", alice.depositAddress(coin), "10");
         wallet.blocks(3);
-        final String id = withdraw(alice, coin, outside.call("getnewaddress").asText(), "1.001");
+        final String id = withdraw(alice, coin, outside.call("getnewaddress").asString(), "1.001");
         wallet.work();
-        spendUnconfirmed(withdrawal(alice, id).get("transaction_id").asText(), "0.9995");
+        spendUnconfirmed(withdrawal(alice, id).get("transaction_id").asString(), "0.9995");
         wallet.work();
-        final String second = withdrawal(alice, id).get("transaction_id").asText();
+        final String second = withdrawal(alice, id).get("transaction_id").asString();
         assertEquals("[\"" + second + "\"]", outside.call("getrawmempool").toString());
 
         spendUnconfirmed(second, "0.99");
@@ -213,7 +213,7 @@ abstract class BitcoinCases {
         rig.operator().post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "reject")).ok();
         wallet.assertProblem("would reject the replacement");
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
-        assertEquals(second, withdrawal(alice, id).get("transaction_id").asText());
+        assertEquals(second, withdrawal(alice, id).get("transaction_id").asString());
         wallet.assertBooksAgree();
     }
 
@@ -230,10 +230,10 @@ abstract class BitcoinCases {
 
     /** The recipient passes on a part of its one coin and leaves the rest as the fee. Two empty blocks follow. */
     private void spendUnconfirmed(final String transactionId, final String part) {
-        final String address = outside.call("getnewaddress").asText();
+        final String address = outside.call("getnewaddress").asString();
         final String child = outside.call("createrawtransaction", List.of(Map.of("txid", transactionId, "vout", 0)),
-            Map.of(address, part)).asText();
-        outside.call("sendrawtransaction", outside.call("signrawtransactionwithwallet", child).get("hex").asText(), 0);
+            Map.of(address, part)).asString();
+        outside.call("sendrawtransaction", outside.call("signrawtransactionwithwallet", child).get("hex").asString(), 0);
         for (int i = 0; i < 2; i++) {
             outside.call("generateblock", address, List.of());
         }
@@ -253,7 +253,7 @@ abstract class BitcoinCases {
         wallet.assertProblem("the passphrase does not unlock");
         assertFalse(wallet.isOpen());
         node.own.call("walletpassphrasechange", "another passphrase", passphrase);
-        final String id = withdraw(alice, coin, outside.call("getnewaddress").asText(), "1");
+        final String id = withdraw(alice, coin, outside.call("getnewaddress").asString(), "1");
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
         assertNotEquals(alice.depositAddress(coin), bob.depositAddress(coin));
         wallet.assertBooksAgree();

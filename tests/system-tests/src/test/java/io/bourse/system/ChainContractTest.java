@@ -98,9 +98,9 @@ final class ChainContractTest {
                 litecoind.outside.call("syncwithvalidationinterfacequeue");
             }, () -> litecoind.mine(1), depth -> {
                 final long first = litecoind.outside.call("getblockcount").asLong() - depth + 1;
-                litecoind.outside.call("invalidateblock", litecoind.outside.call("getblockhash", first).asText());
+                litecoind.outside.call("invalidateblock", litecoind.outside.call("getblockhash", first).asString());
                 for (int i = 0; i <= depth; i++) {
-                    litecoind.outside.call("generateblock", litecoind.outside.call("getnewaddress").asText(), List.of());
+                    litecoind.outside.call("generateblock", litecoind.outside.call("getnewaddress").asString(), List.of());
                 }
             });
             final Outside simulated = Outside.of(node, address -> node.pay(BitcoinNode.COIN, address, BigDecimal.valueOf(5)));

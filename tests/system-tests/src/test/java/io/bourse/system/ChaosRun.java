@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.Assumptions;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +64,7 @@ record ChaosRun(int exitCode, JsonNode report, String progress) {
 
     List<String> violations() {
         final List<String> violations = new ArrayList<>();
-        report.path("violations").forEach(violation -> violations.add(violation.asText()));
+        report.path("violations").forEach(violation -> violations.add(violation.asString()));
         return violations;
     }
 }

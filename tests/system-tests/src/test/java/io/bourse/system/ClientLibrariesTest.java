@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.demo.DemoMarket;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -68,7 +68,7 @@ final class ClientLibrariesTest {
         }
         exchange.up();
         final DemoSetup setup = exchange.furnish();
-        SimulatedBars.store(DemoMarket.all(), RunFile.require(DataFolder.at(exchange.data())).path("postgresUrl").asText(),
+        SimulatedBars.store(DemoMarket.all(), RunFile.require(DataFolder.at(exchange.data())).path("postgresUrl").asString(),
             PostgresServer.USER, exchange.data().resolve("secrets/postgres-password"));
         bot = new LiquidityBot(setup).start();
         Await.until("trades of the bot in every market", Duration.ofSeconds(60), () ->
@@ -95,8 +95,8 @@ final class ClientLibrariesTest {
     void shouldAnswerAsItsOpenApiDocumentSays() {
         assumeNodePackages("prism");
         final JsonNode operator = exchange.credentials().path("operator");
-        serve("prism", 50, "node", folder.resolve("prism.js").toString(), operator.path("api_key").asText(),
-            operator.path("api_secret").asText());
+        serve("prism", 50, "node", folder.resolve("prism.js").toString(), operator.path("api_key").asString(),
+            operator.path("api_secret").asString());
     }
 
     /** In this rule set of Redocly every warning is an error. */
@@ -115,8 +115,8 @@ final class ClientLibrariesTest {
         assumeNodePackages("ccxt");
         final JsonNode alice = exchange.credentials().path("alice");
         final CompletableFuture<CommandResult> program = CompletableFuture.supplyAsync(() -> exchange.run(List.of("node",
-            folder.resolve("ccxt-faults.js").toString(), exchange.url(), alice.path("api_key").asText(),
-            alice.path("api_secret").asText())));
+            folder.resolve("ccxt-faults.js").toString(), exchange.url(), alice.path("api_key").asString(),
+            alice.path("api_secret").asString())));
         awaitOrders(program);
         exchange.kill(ClusterStatus.leader(exchange));
         awaitOrders(program);
@@ -171,7 +171,8 @@ final class ClientLibrariesTest {
             }
         }
         final JsonNode bob = exchange.credentials().path("bob");
-        final String[] arguments = {"127.0.0.1:" + BINARY_PORT, bob.path("api_key").asText(), bob.path("api_secret").asText()};
+        final String[] arguments =
+            {"127.0.0.1:" + BINARY_PORT, bob.path("api_key").asString(), bob.path("api_secret").asString()};
         final List<String> option = List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED");
         final String output = exchange.run(project.command(option, arguments)).output();
         assertTrue(output.contains("done with code OK"), output);
@@ -203,7 +204,7 @@ final class ClientLibrariesTest {
         assumeThere(isOnPath("python3"), "trader.py", "python3 is not there");
         final JsonNode bob = exchange.credentials().path("bob");
         final CommandResult result = exchange.run(List.of("python3", folder.resolve("trader.py").toString(),
-            "127.0.0.1:" + BINARY_PORT, bob.path("api_key").asText(), bob.path("api_secret").asText()));
+            "127.0.0.1:" + BINARY_PORT, bob.path("api_key").asString(), bob.path("api_secret").asString()));
         assertEquals(0, result.exitCode(), result.output());
         assertEquals(5, result.output().lines().filter(line -> line.startsWith("ok ")).count(), result.output());
         Figures.note("trader.py: " + result.output().lines().toList().getLast());
@@ -212,7 +213,7 @@ final class ClientLibrariesTest {
     private static void serve(final String library, final int methodCount, final String... program) {
         final JsonNode alice = exchange.credentials().path("alice");
         final CommandResult result = exchange.run(Stream.concat(Stream.of(program), Stream.of(
-            exchange.url(), alice.path("api_key").asText(), alice.path("api_secret").asText())).toList());
+            exchange.url(), alice.path("api_key").asString(), alice.path("api_secret").asString())).toList());
         assertEquals(0, result.exitCode(), result.output());
         final int count = result.output().lines().filter(line -> line.startsWith(COUNT)).findFirst()
             .map(line -> Integer.parseInt(line.substring(COUNT.length()))).orElseThrow();

@@ -1,8 +1,8 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.status.StatusCommand;
+import tools.jackson.databind.JsonNode;
 
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ClusterStatus {
 
     /** The value of a field for each member; empty where it is missing. */
     static List<String> members(final ExchangeProcess exchange, final String field) {
-        return status(exchange).path("members").valueStream().map(member -> member.path(field).asText("")).toList();
+        return status(exchange).path("members").valueStream().map(member -> member.path(field).asString("")).toList();
     }
 
     private static JsonNode status(final ExchangeProcess exchange) {

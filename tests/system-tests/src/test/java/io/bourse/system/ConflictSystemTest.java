@@ -1,11 +1,11 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,11 +137,11 @@ final class ConflictSystemTest {
     }
 
     private static List<String> values(final List<JsonNode> events, final String field, final Predicate<JsonNode> condition) {
-        return events.stream().filter(condition).map(event -> event.path(field).asText()).toList();
+        return events.stream().filter(condition).map(event -> event.path(field).asString()).toList();
     }
 
     private static Predicate<JsonNode> has(final String field, final String value) {
-        return event -> event.path(field).asText().equals(value);
+        return event -> event.path(field).asString().equals(value);
     }
 
     private static long orderCount(final ExchangeProcess exchange) {

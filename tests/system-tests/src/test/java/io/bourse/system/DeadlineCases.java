@@ -66,7 +66,7 @@ abstract class DeadlineCases {
             }
         };
         final String address =
-            RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("binaryAddress").asText();
+            RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("binaryAddress").asString();
         try (TradingClient client =
             new TradingClient(new TradingClientConfiguration(List.of(address), user.apiKey(), user.apiSecret(), 1, 0))) {
             poll(client, listener, client::isLoggedOn);

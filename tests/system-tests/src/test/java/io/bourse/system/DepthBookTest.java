@@ -1,9 +1,8 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,7 +12,7 @@ final class DepthBookTest {
     private final DepthBook book = new DepthBook();
 
     @Test
-    void shouldJoinIncrementsToASnapshotThatHoldsSomeOfThem() throws JsonProcessingException {
+    void shouldJoinIncrementsToASnapshotThatHoldsSomeOfThem() {
         book.onIncrement(json("{'U':3,'u':4,'b':[['10','7']],'a':[]}"));
         book.onIncrement(json("{'U':5,'u':5,'b':[['10','0'],['9.5','1']],'a':[['11','2']]}"));
 
@@ -24,7 +23,7 @@ final class DepthBookTest {
     }
 
     @Test
-    void shouldRefuseASnapshotOlderThanTheFirstIncrement() throws JsonProcessingException {
+    void shouldRefuseASnapshotOlderThanTheFirstIncrement() {
         book.onIncrement(json("{'U':9,'u':9,'b':[],'a':[]}"));
 
         assertFalse(book.join(json("{'lastUpdateId':7,'bids':[],'asks':[]}")));
@@ -32,7 +31,7 @@ final class DepthBookTest {
     }
 
     @Test
-    void shouldReportAGapARepetitionAndACrossedBook() throws JsonProcessingException {
+    void shouldReportAGapARepetitionAndACrossedBook() {
         book.join(json("{'lastUpdateId':1,'bids':[],'asks':[]}"));
         book.onIncrement(json("{'U':2,'u':2,'b':[['10','1']],'a':[]}"));
         assertTrue(book.faults().isEmpty());
@@ -46,7 +45,7 @@ final class DepthBookTest {
     }
 
     @Test
-    void shouldSeeADifferentQuantityAMissingLevelAndAnotherUpdateId() throws JsonProcessingException {
+    void shouldSeeADifferentQuantityAMissingLevelAndAnotherUpdateId() {
         book.join(json("{'lastUpdateId':1,'bids':[['10','1']],'asks':[]}"));
 
         assertFalse(book.differences(json("{'lastUpdateId':1,'bids':[['10','2']],'asks':[]}")).isEmpty());
@@ -55,7 +54,7 @@ final class DepthBookTest {
         assertTrue(book.differences(json("{'lastUpdateId':1,'bids':[['10','1']],'asks':[]}")).isEmpty());
     }
 
-    private static JsonNode json(final String text) throws JsonProcessingException {
+    private static JsonNode json(final String text) {
         return RestClient.JSON.readTree(text.replace('\'', '"'));
     }
 }

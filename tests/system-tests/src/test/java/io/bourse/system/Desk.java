@@ -1,8 +1,8 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -68,14 +68,14 @@ final class Desk {
     /** Fails unless the order has this status and executed quantity. */
     void expect(final RestClient user, final long orderId, final String status, final String executed) {
         final JsonNode order = find(user, orderId);
-        assertEquals(status, order.path("order_status").asText(), order::toString);
-        assertSameNumber(executed, order.path("filled_quantity").asText(), order);
+        assertEquals(status, order.path("order_status").asString(), order::toString);
+        assertSameNumber(executed, order.path("filled_quantity").asString(), order);
     }
 
     Money money(final RestClient user, final String asset) {
         for (final JsonNode balance : user.get("/api/v1/user/balances").ok().json()) {
-            if (balance.path("asset").asText().equals(asset)) {
-                return new Money(number(balance.path("available").asText()), number(balance.path("locked").asText()));
+            if (balance.path("asset").asString().equals(asset)) {
+                return new Money(number(balance.path("available").asString()), number(balance.path("locked").asString()));
             }
         }
         return new Money(BigDecimal.ZERO, BigDecimal.ZERO);
@@ -119,7 +119,7 @@ final class Desk {
     private static List<String> levels(final JsonNode side) {
         final List<String> levels = new ArrayList<>();
         side.forEach(level -> levels.add(
-            number(level.get(0).asText()).toPlainString() + "x" + number(level.get(1).asText()).toPlainString()));
+            number(level.get(0).asString()).toPlainString() + "x" + number(level.get(1).asString()).toPlainString()));
         return levels;
     }
 }

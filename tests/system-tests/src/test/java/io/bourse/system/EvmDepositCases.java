@@ -1,8 +1,8 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.deploy.demo.scenes.Customer;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.util.List;
@@ -26,7 +26,7 @@ abstract class EvmDepositCases extends EvmCases {
         wallet.blocks(2);
         final JsonNode pending = alice.key().get("/api/v1/user/deposits?asset=" + gold).ok().json().get(0);
         assertEquals(List.of("PENDING", "2", id),
-            Stream.of("deposit_status", "confirmations", "transaction_id").map(name -> pending.get(name).asText()).toList());
+            Stream.of("deposit_status", "confirmations", "transaction_id").map(name -> pending.get(name).asString()).toList());
         assertCoins("0", alice.balance(gold));
         wallet.blocks(1);
         assertCoins("100.12345678", alice.balance(gold));
@@ -75,7 +75,7 @@ abstract class EvmDepositCases extends EvmCases {
         open(anvil.oddToken);
         final String id = anvil.send(anvil.oddToken, alice.depositAddress(gold), "2000000000");
         wallet.blocks(3);
-        assertEquals("0x1", anvil.call("eth_getTransactionReceipt", id).get("status").asText());
+        assertEquals("0x1", anvil.call("eth_getTransactionReceipt", id).get("status").asString());
         assertEquals(List.of(), deposits(alice, gold));
     }
 

@@ -1,11 +1,11 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
 import org.web3j.crypto.SignedRawTransaction;
 import org.web3j.crypto.TransactionDecoder;
 import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -71,7 +71,8 @@ abstract class EvmNodeCases extends EvmCases {
     void shouldSweepAndPayOnARollupThatNeedsMoreGasAndAFeeThatItDoesNotTell() throws IOException {
         open(anvil.token);
         wallet.node().intercept("eth_estimateGas", parameters -> result('"' + Numeric.encodeQuantity(
-            Numeric.toBigInt(anvil.call("eth_estimateGas", parameters.get(0)).asText()).add(BigInteger.valueOf(200_000))) + '"'));
+            Numeric.toBigInt(anvil.call("eth_estimateGas", parameters.get(0)).asString()).add(BigInteger.valueOf(200_000))) +
+                '"'));
         wallet.node().intercept("eth_sendRawTransaction", this::chargeLikeARollup);
         anvil.send(null, alice.depositAddress(ether), "5");
         wallet.until("the sweep", () -> anvil.chain.balance(null, wallet.hot()).intValue() == 5);
@@ -104,7 +105,7 @@ abstract class EvmNodeCases extends EvmCases {
         wallet.blocks(3);
         wallet.restoreRecords(new byte[0]);
         wallet.blocks(1);
-        assertEquals("0x2", anvil.call("eth_getTransactionCount", alice.depositAddress(ether), "pending").asText());
+        assertEquals("0x2", anvil.call("eth_getTransactionCount", alice.depositAddress(ether), "pending").asString());
 
         anvil.call("anvil_dropAllTransactions");
         assertEquals(1, anvil.rollBack(3).size());
@@ -135,7 +136,7 @@ abstract class EvmNodeCases extends EvmCases {
         wallet.until("the ether", () -> alice.balance(ether).signum() > 0);
         final List<String> newest = List.of(blockHash(0), blockHash(1));
         wallet.node().intercept("debug_traceBlockByHash",
-            parameters -> newest.contains(parameters.get(0).asText()) ? Optional.empty() : error("missing trie node"));
+            parameters -> newest.contains(parameters.get(0).asString()) ? Optional.empty() : error("missing trie node"));
         wallet.settings().withObject("/assets/" + gold).put("contract", anvil.token);
         wallet.restart();
         wallet.work();
@@ -168,7 +169,7 @@ abstract class EvmNodeCases extends EvmCases {
         final String untraceable = blockHash(0);
         final String height = Long.toString(anvil.chain.height());
         wallet.node().intercept("debug_traceBlockByHash",
-            parameters -> untraceable.equals(parameters.get(0).asText()) ? error("execution timeout") : Optional.empty());
+            parameters -> untraceable.equals(parameters.get(0).asString()) ? error("execution timeout") : Optional.empty());
         anvil.send(anvil.token, alice.depositAddress(gold), "20");
         wallet.until("the credit", () -> alice.balance(gold).signum() > 0);
         final ExchangeProcess.CommandResult status = rig.exchange().command("wallet", "status");
@@ -225,17 +226,17 @@ abstract class EvmNodeCases extends EvmCases {
         if (it.getGasLimit().longValue() < 221_000) {
             return error("intrinsic gas too low");
         }
-        return Numeric.toBigInt(anvil.call("eth_getBalance", sender(it), "latest").asText()).compareTo(cost) < 0
+        return Numeric.toBigInt(anvil.call("eth_getBalance", sender(it), "latest").asString()).compareTo(cost) < 0
             ? error("insufficient funds for l1fee + gas * price + value") : Optional.empty();
     }
 
     private String blockHash(final int depth) {
         return anvil.call("eth_getBlockByNumber", "0x" + Long.toHexString(anvil.chain.height() - depth), false).get("hash")
-            .asText();
+            .asString();
     }
 
     private static SignedRawTransaction decode(final JsonNode parameters) {
-        return (SignedRawTransaction) TransactionDecoder.decode(parameters.get(0).asText());
+        return (SignedRawTransaction) TransactionDecoder.decode(parameters.get(0).asString());
     }
 
     private static String sender(final SignedRawTransaction transaction) {

@@ -1,8 +1,8 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.sql.SQLException;
@@ -46,7 +46,7 @@ abstract class EvmWithdrawalCases extends EvmCases {
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
         assertCoins("9", anvil.chain.balance(anvil.token, outside));
         assertCoins("90", alice.balance(gold));
-        assertEquals("0x1", anvil.call("eth_getTransactionReceipt", transactionId(id)).get("status").asText());
+        assertEquals("0x1", anvil.call("eth_getTransactionReceipt", transactionId(id)).get("status").asString());
         wallet.assertBooksAgree();
     }
 
@@ -244,7 +244,7 @@ abstract class EvmWithdrawalCases extends EvmCases {
         final Function<String, JsonNode> ccxt = action -> assertDoesNotThrow(() -> RestClient.JSON.readTree(rig.exchange().run(
             List.of("node", Anvil.PACKAGES.folder().resolve("ccxt-wallet.js").toString(), rig.exchange().url(),
                 key.text("api_key"), key.text("api_secret"), gold, outside, action)).ok().output()));
-        final String id = ccxt.apply("withdraw").get("id").asText();
+        final String id = ccxt.apply("withdraw").get("id").asString();
         wallet.blocks(4);
         assertEquals(RestClient.JSON.readTree("""
             {"network": [true, true, 1, 2], "address": "%s", "deposits": [[100, "ok"]], "withdrawals": [[9, 1, "ok", "%s"]]}"""
@@ -252,6 +252,6 @@ abstract class EvmWithdrawalCases extends EvmCases {
     }
 
     private String transactionId(final String withdrawalId) {
-        return withdrawal(alice, withdrawalId).get("transaction_id").asText();
+        return withdrawal(alice, withdrawalId).get("transaction_id").asString();
     }
 }

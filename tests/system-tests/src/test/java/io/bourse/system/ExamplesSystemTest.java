@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import io.bourse.testing.FreePorts;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,8 +77,8 @@ final class ExamplesSystemTest {
         final RestClient maker = exchange.client(key);
         try (BreakableLine line = new BreakableLine(BINARY_PORT)) {
             final Program program = start(language, EXAMPLES, EXAMPLES.resolve("run").toString(), language,
-                "127.0.0.1:" + FreePorts.tcp() + "," + line.address(), key.path("api_key").asText(),
-                key.path("api_secret").asText(), "SOL_USDC", "150", "5");
+                "127.0.0.1:" + FreePorts.tcp() + "," + line.address(), key.path("api_key").asString(),
+                key.path("api_secret").asString(), "SOL_USDC", "150", "5");
             program.awaitLines("quoting", 1);
             assertEquals(List.of("149.85", "150.15"), openPrices(maker));
 
@@ -207,7 +207,7 @@ final class ExamplesSystemTest {
     }
 
     private static List<String> openPrices(final RestClient maker) {
-        return maker.get("/api/v1/orders?market=SOL_USDC").ok().json().valueStream().map(it -> it.path("price").asText())
+        return maker.get("/api/v1/orders?market=SOL_USDC").ok().json().valueStream().map(it -> it.path("price").asString())
             .sorted().toList();
     }
 

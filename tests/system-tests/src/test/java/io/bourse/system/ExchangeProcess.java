@@ -1,12 +1,12 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.testing.FreePorts;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -279,8 +279,8 @@ final class ExchangeProcess implements AutoCloseable {
 
     /** A user with credentials that the launcher wrote. */
     RestClient client(final JsonNode credentials) {
-        return RestClient.signed(url(), credentials.path("user_id").asText(), credentials.path("api_key").asText(),
-            credentials.path("api_secret").asText());
+        return RestClient.signed(url(), credentials.path("user_id").asString(), credentials.path("api_key").asString(),
+            credentials.path("api_secret").asString());
     }
 
     JsonNode credentials() {

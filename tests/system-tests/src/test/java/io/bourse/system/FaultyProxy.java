@@ -1,10 +1,10 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -69,7 +69,7 @@ final class FaultyProxy implements AutoCloseable {
 
     private Optional<String> intercepted(final byte[] body) throws IOException {
         final JsonNode request = interceptors.isEmpty() ? MissingNode.getInstance() : RestClient.JSON.readTree(body);
-        return interceptors.getOrDefault(request.path("method").asText(), parameters -> Optional.empty())
+        return interceptors.getOrDefault(request.path("method").asString(), parameters -> Optional.empty())
             .apply(request.path("params"));
     }
 

@@ -49,7 +49,7 @@ abstract class FixEngineCases {
     private void assertResumesAtAnotherGateway(final String... program) throws Exception {
         final RestClient buyer = funded("USDC", "300");
         final int port =
-            Integer.parseInt(RunFile.require(DataFolder.at(exchange.data())).path("fixAddress").asText().split(":")[1]);
+            Integer.parseInt(RunFile.require(DataFolder.at(exchange.data())).path("fixAddress").asString().split(":")[1]);
         runUntil("report first 0", program, port, buyer, "D");
         funded("SOL", "1").post("/api/v1/order", Map.of("market", "SOL_USDC", "side", "SELL", "price", "150", "quantity", "1"))
             .ok();

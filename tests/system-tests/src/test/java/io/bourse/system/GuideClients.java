@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -62,7 +62,7 @@ final class GuideClients {
         });
         server.createContext("/sql/", exchange -> sql(exchange, password));
         final Function<String, RestClient> at =
-            url -> RestClient.anonymous(url).signedBy(key.path("api_key").asText(), key.path("api_secret").asText());
+            url -> RestClient.anonymous(url).signedBy(key.path("api_key").asString(), key.path("api_secret").asString());
         server.createContext("/load", exchange -> {
             load(work, at.apply("http://10.0.0.11:8080"), acknowledged);
             answer(exchange, 200, "");
@@ -94,7 +94,7 @@ final class GuideClients {
         try {
             final JsonNode order = user.post("/api/v1/order",
                 Map.of("market", "SOL_USDC", "side", "BUY", "price", "100", "quantity", "0.01")).ok().json();
-            user.delete("/api/v1/order?order_id=" + order.path("order_id").asText()).ok();
+            user.delete("/api/v1/order?order_id=" + order.path("order_id").asString()).ok();
             return "ok";
         } catch (final UncheckedIOException | AssertionError refused) {
             return refused.getMessage();

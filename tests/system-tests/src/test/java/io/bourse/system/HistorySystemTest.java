@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,8 @@ class HistorySystemTest {
     }
 
     private static LongSummaryStatistics execIds(final ExchangeProcess exchange, final RestClient user) throws Exception {
-        final String address = RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("fixAddress").asText();
+        final String address =
+            RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("fixAddress").asString();
         try (FixTrader trader = new FixTrader(user, Integer.parseInt(address.split(":")[1]))) {
             return trader.awaitExecIds(PATIENCE);
         }
@@ -116,9 +117,9 @@ class HistorySystemTest {
     private static void assertIdsGoOn(final RestClient user, final long lostTransfer, final long lostTrade) {
         final long transfer = awaitWithdrawal(user);
         assertTrue(transfer > lostTransfer + RESTORE_SKIPS_MIN, () -> "transfer " + transfer);
-        final List<String> transfers = user.get(TRANSFERS).ok().json().findValuesAsText("transfer_id");
+        final List<String> transfers = user.get(TRANSFERS).ok().json().findValuesAsString("transfer_id");
         assertEquals(transfers.subList(1, transfers.size()),
-            user.get(TRANSFERS + "?before=" + transfer).ok().json().findValuesAsText("transfer_id"));
+            user.get(TRANSFERS + "?before=" + transfer).ok().json().findValuesAsString("transfer_id"));
 
         final String from = "/api/v3/historicalTrades?symbol=SOLUSDC&limit=2&fromId=";
         Await.until("a new trade", PATIENCE, () -> !trades(user, from + (lostTrade + 1)).isEmpty());
@@ -135,7 +136,7 @@ class HistorySystemTest {
 
     private static long awaitWithdrawal(final RestClient user) {
         Await.until("the withdrawal", PATIENCE,
-            () -> "WITHDRAWAL".equals(user.get(TRANSFERS).json().at("/0/transfer_type").asText()));
+            () -> "WITHDRAWAL".equals(user.get(TRANSFERS).json().at("/0/transfer_type").asString()));
         return user.get(TRANSFERS).ok().json().at("/0/transfer_id").asLong();
     }
 
@@ -181,9 +182,9 @@ class HistorySystemTest {
         assertTrue(rows.stream().anyMatch(row -> "4".equals(row[1])), "executions");
 
         final String picture =
-            exchange.command("book", "SOL_USDC", "--levels", "1", "--event", book.get("eventSequence").asText()).ok().output();
+            exchange.command("book", "SOL_USDC", "--levels", "1", "--event", book.get("eventSequence").asString()).ok().output();
         assertEquals(
-            Stream.of("ask", "bid").map(side -> side + " " + book.at("/" + side + "s/0/0").asText()).toList(),
+            Stream.of("ask", "bid").map(side -> side + " " + book.at("/" + side + "s/0/0").asString()).toList(),
             picture.lines().filter(line -> line.matches("(ask|bid) .*")).map(line -> line.split(" +"))
                 .map(words -> words[0] + " " + words[1]).toList());
         assertTrue(picture.contains("#".repeat(40)), picture);
@@ -195,16 +196,16 @@ class HistorySystemTest {
     }
 
     private static long units(final JsonNode number, final JsonNode unit) {
-        return new BigDecimal(number.asText()).divide(new BigDecimal(unit.asText())).longValueExact();
+        return new BigDecimal(number.asString()).divide(new BigDecimal(unit.asString())).longValueExact();
     }
 
     private static void assertExampleFeedsASecondDatabase(final ExchangeProcess exchange) throws Exception {
         final JsonNode run = RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile());
-        final Path password = Path.of(run.path("postgresPasswordFile").asText());
-        final String url = run.path("postgresUrl").asText() + "_copy";
+        final Path password = Path.of(run.path("postgresPasswordFile").asString());
+        final String url = run.path("postgresUrl").asString() + "_copy";
         final Database second = new Database(url, password);
         final String rows = "select concat_ws(' ', instrument_id, trade_id, price_ticks, quantity_lots, timestamp_ns) from ";
-        try (Connection superuser = DriverManager.getConnection(run.path("postgresUrl").asText(), "postgres",
+        try (Connection superuser = DriverManager.getConnection(run.path("postgresUrl").asString(), "postgres",
             Files.readString(password.resolveSibling("postgres-superuser-password")).strip())) {
             superuser.createStatement().execute("create database bourse_copy owner bourse");
         }
@@ -214,8 +215,8 @@ class HistorySystemTest {
             final List<String> trades = exchange.database().texts(rows + "trades");
             final Process copy = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "@../../jvm.options",
                 QuickStarts.FIRST_COMPILER_ONLY, "-cp", "../../deploy/target/lib/*", "io.bourse.persistence.examples.TradeCopy",
-                "--cluster-hosts", "127.0.0.1", "--cluster-port-base", run.path("clusterPortBase").asText(),
-                "--principal-key-file", run.path("adminKeyFile").asText(),
+                "--cluster-hosts", "127.0.0.1", "--cluster-port-base", run.path("clusterPortBase").asString(),
+                "--principal-key-file", run.path("adminKeyFile").asString(),
                 "--to", url + "?user=bourse&password=" + Files.readString(password).strip())
                 .redirectErrorStream(true).redirectOutput(exchange.data().resolveSibling("copy.log").toFile()).start();
             try {

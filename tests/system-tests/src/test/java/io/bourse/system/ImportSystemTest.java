@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.TargetOption;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -176,7 +176,7 @@ final class ImportSystemTest {
     }
 
     private static List<String> lines(final JsonNode rows, final String... fields) {
-        return rows.valueStream().map(row -> String.join(" ", Stream.of(fields).map(it -> row.get(it).asText()).toList()))
+        return rows.valueStream().map(row -> String.join(" ", Stream.of(fields).map(it -> row.get(it).asString()).toList()))
             .toList();
     }
 

@@ -40,7 +40,7 @@ final class Litecoind implements AutoCloseable {
 
     /** Returns the hash of the first new block. */
     String mine(final int blocks) {
-        return outside.call("generatetoaddress", blocks, outside.call("getnewaddress").asText()).get(0).asText();
+        return outside.call("generatetoaddress", blocks, outside.call("getnewaddress").asString()).get(0).asString();
     }
 
     /** The file of the wallet "bourse". */

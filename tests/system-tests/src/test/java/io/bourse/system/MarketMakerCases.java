@@ -91,7 +91,7 @@ abstract class MarketMakerCases {
 
     private int port(final String address) throws IOException {
         return Integer.parseInt(
-            RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path(address).asText().split(":")[1]);
+            RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path(address).asString().split(":")[1]);
     }
 
     /** Public data stays readable and right. A command ends with its outcome, or with 503 and Retry-After. */

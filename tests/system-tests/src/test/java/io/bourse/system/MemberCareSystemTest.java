@@ -1,12 +1,12 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -145,7 +145,7 @@ final class MemberCareSystemTest {
             if (answer.status() == 200) {
                 wrong.add(answer);
             }
-            return answer.status() == 503 && "ahead".equals(answer.json().path("persistence").path("status").asText());
+            return answer.status() == 503 && "ahead".equals(answer.json().path("persistence").path("status").asString());
         });
         exchange.command("down").ok();
         Await.until("the end of the start", PATIENCE, () -> !start.isAlive());
@@ -222,16 +222,16 @@ final class MemberCareSystemTest {
             shown.clear();
             if (answer.status() == 200) {
                 answer.json().path("bids").forEach(level -> shown.put(
-                    "bid " + Scaled.units(level.get(0).asText(), 2), Scaled.units(level.get(1).asText(), 3)));
+                    "bid " + Scaled.units(level.get(0).asString(), 2), Scaled.units(level.get(1).asString(), 3)));
                 answer.json().path("asks").forEach(level -> shown.put(
-                    "ask " + Scaled.units(level.get(0).asText(), 2), Scaled.units(level.get(1).asText(), 3)));
+                    "ask " + Scaled.units(level.get(0).asString(), 2), Scaled.units(level.get(1).asString(), 3)));
             }
             return shown.equals(expected);
         });
     }
 
     private static void redis(final ExchangeProcess exchange, final String command) throws IOException {
-        final String url = RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("redisUrl").asText();
+        final String url = RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("redisUrl").asString();
         final int port = Integer.parseInt(url.replaceFirst(".*:(\\d+).*", "$1"));
         final String password = Files.readString(exchange.data().resolve("secrets/redis-password")).trim();
         try (Socket socket = new Socket("127.0.0.1", port)) {

@@ -299,7 +299,7 @@ final class MoveSystemTest {
         operator.press("nav", operator.translated("Payments"));
         assertThat(operator.cells("Pending withdrawals", "Status"))
             .containsText(operator.translated("its rejection waits for consent"));
-        exchange.operator().get("/api/v1/admin/proposals").ok().json().findValuesAsText("proposal_id")
+        exchange.operator().get("/api/v1/admin/proposals").ok().json().findValuesAsString("proposal_id")
             .forEach(id -> exchange.operator().delete("/api/v1/admin/proposals/" + id).ok());
         operator.press("nav", operator.translated("Bank"));
     }

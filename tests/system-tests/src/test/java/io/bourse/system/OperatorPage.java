@@ -16,7 +16,7 @@ final class OperatorPage {
 
     /** An address in {@code run.json}. */
     static String address(final ExchangeProcess exchange, final String name) throws IOException {
-        return RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path(name).asText();
+        return RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path(name).asString();
     }
 
     /** Logs in as the operator that the launcher has made. */

@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -139,8 +139,8 @@ final class OperatorPageSystemTest {
         final Page page = OperatorPage.asAdmin(chromium, exchange);
         open(page, "Sessions");
         try (TradingClient client = new TradingClient(new TradingClientConfiguration(
-            List.of(OperatorPage.address(exchange, "binaryAddress")), key.path("api_key").asText(),
-            key.path("api_secret").asText(), 7, 0))) {
+            List.of(OperatorPage.address(exchange, "binaryAddress")), key.path("api_key").asString(),
+            key.path("api_secret").asString(), 7, 0))) {
             Await.until("the binary session on the page", PATIENCE, () -> {
                 client.poll(new TradingListener() { });
                 return row(page, "binary").count() == 1;
@@ -148,13 +148,13 @@ final class OperatorPageSystemTest {
         }
         assertThat(panel(page, "Logins at all gateways")).containsText("operator:admin");
         open(page, "Users");
-        page.locator("[name=search]").fill(key.path("api_key").asText());
+        page.locator("[name=search]").fill(key.path("api_key").asString());
         page.keyboard().press("Enter");
         assertThat(page.locator("tbody a")).hasText(new String[]{"mallory"});
         assertAccessible(page);
         page.locator("tbody a").click();
         final Locator user = panel(page, "User mallory");
-        assertThat(panel(page, "API keys")).containsText(key.path("api_key").asText());
+        assertThat(panel(page, "API keys")).containsText(key.path("api_key").asString());
         assertAccessible(page);
         act(user, "Settings", "fee_tier", "3");
         assertThat(user.locator("[data-title='Fee tier']")).hasText("3");
@@ -193,7 +193,7 @@ final class OperatorPageSystemTest {
         assertThat(panel(first, "Pending withdrawals")).containsText("operator:admin");
         assertAccessible(first);
         // An operator may have the same name as a trader.
-        final Page second = OperatorPage.as(chromium, url, "walter", add("walter", "operator").path("password").asText());
+        final Page second = OperatorPage.as(chromium, url, "walter", add("walter", "operator").path("password").asString());
         open(second, "Payments");
         act(row(second, "bank-1"), "Approve");
         assertThat(panel(second, "Pending withdrawals")).containsText("operator:admin, operator:walter");
@@ -315,7 +315,7 @@ final class OperatorPageSystemTest {
     @Test
     void shouldKeepRolesAndPortsApart() throws IOException {
         final JsonNode viewer = add("vera", "viewer");
-        final String password = viewer.path("password").asText();
+        final String password = viewer.path("password").asString();
         final Page page = OperatorPage.as(chromium, url, "vera", password);
         open(page, "Markets");
         assertThat(row(page, "SOL_USDC")).isVisible();
@@ -383,7 +383,7 @@ final class OperatorPageSystemTest {
         assertThat(page.locator("dialog .problem")).containsText("This is now a proposal");
         proposalCount++;
         page.keyboard().press("Escape");
-        final Page second = OperatorPage.as(chromium, url, name, add(name, "operator").path("password").asText());
+        final Page second = OperatorPage.as(chromium, url, name, add(name, "operator").path("password").asString());
         open(second, "Proposals");
         assertAccessible(second);
         act(row(second, request), "Approve");

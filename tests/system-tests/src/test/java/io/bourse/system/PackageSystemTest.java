@@ -1,12 +1,12 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.config.Version;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,9 +101,9 @@ final class PackageSystemTest {
 
     private static void assertNotices(final Path installed) throws IOException {
         final JsonNode bom = RestClient.JSON.readTree(installed.resolve("bom.cdx.json").toFile());
-        assertEquals("CycloneDX", bom.path("bomFormat").asText());
+        assertEquals("CycloneDX", bom.path("bomFormat").asString());
         final List<String> listed = bom.path("components").valueStream()
-            .map(each -> each.path("name").asText() + "-" + each.path("version").asText()).toList();
+            .map(each -> each.path("name").asString() + "-" + each.path("version").asString()).toList();
         assertEquals(List.of("bourse-deploy-" + Version.TEXT + ".jar"),
             names(installed.resolve("lib")).stream().filter(jar -> listed.stream().noneMatch(jar::startsWith)).toList());
         final String notice = Files.readString(installed.resolve("NOTICE"));

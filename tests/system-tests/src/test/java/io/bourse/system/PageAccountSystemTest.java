@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.microsoft.playwright.CDPSession;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -296,10 +296,10 @@ final class PageAccountSystemTest {
         ClusterKey.read(secrets.resolve("cluster-key")).principal("gw-2").write(key);
         return GatewayOptions.parse("--gateway-id", "2", "--principal-key-file", key.toString(), "--identity", "signed",
             "--address-delay", "0", "--http-port", "0", "--cluster-hosts", "127.0.0.1",
-            "--cluster-port-base", run.path("clusterPortBase").asText(),
+            "--cluster-port-base", run.path("clusterPortBase").asString(),
             "--master-key-file", secrets.resolve("master-key").toString(),
-            "--redis-url", run.path("redisUrl").asText(), "--postgres-url", run.path("postgresUrl").asText(),
-            "--postgres-user", run.path("postgresUser").asText(),
-            "--postgres-password-file", run.path("postgresPasswordFile").asText());
+            "--redis-url", run.path("redisUrl").asString(), "--postgres-url", run.path("postgresUrl").asString(),
+            "--postgres-user", run.path("postgresUser").asString(),
+            "--postgres-password-file", run.path("postgresPasswordFile").asString());
     }
 }

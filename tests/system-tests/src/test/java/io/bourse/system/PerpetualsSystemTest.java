@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -78,7 +78,7 @@ final class PerpetualsSystemTest {
         Shell.run("ln", "-s", Build.npm("clients").folder().resolve("node_modules").toString(), folder.toString());
         final JsonNode user = exchange.credentials().path(name);
         final String output = exchange.run(List.of("node", folder.resolve(program + ".js").toString(), exchange.url(),
-            user.path("api_key").asText(), user.path("api_secret").asText())).ok().output();
+            user.path("api_key").asString(), user.path("api_secret").asString())).ok().output();
         Figures.note(program + ": " + output.lines().toList().getLast());
     }
 
@@ -316,7 +316,7 @@ final class PerpetualsSystemTest {
         }
         assertThat(OperatorPage.panel(page, "Perpetuals")).containsText("stale");
         // If the lowest source ends first, the other two confirm a move to the lower of their prices.
-        final String lastIndex = market("ETH").path("index_price").asText();
+        final String lastIndex = market("ETH").path("index_price").asString();
         assertTrue(List.of("3001", "3002").contains(lastIndex), lastIndex);
         page.locator("a:text-is('History')").last().click();
         assertThat(page.locator("[data-title='Source 3']").last()).hasText("30,000 to 30,000");
@@ -346,7 +346,7 @@ final class PerpetualsSystemTest {
         page.locator(".charts").first().scrollIntoViewIfNeeded();
         look(page, "stress");
         OperatorPage.open(page, "Users");
-        page.locator("a[href*='" + alice.path("user_id").asText() + "']").click();
+        page.locator("a[href*='" + alice.path("user_id").asString() + "']").click();
         page.locator("a:text-is('Positions')").click();
         assertThat(OperatorPage.panel(page, "Positions")).containsText("BTC_USDC-PERP");
         TraderPage.assertAccessible(page);
@@ -388,11 +388,12 @@ final class PerpetualsSystemTest {
         assertTrue(exchange.command("export", "futures").ok().output().contains(",USDC,BTC_USDC-PERP,TRADE,"));
         exchange.command("reserves").ok();
         final JsonNode key = exchange.credentials().path(DemoSetup.BOT_TAKER);
-        final RestClient bot = RestClient.anonymous(exchange.url()).signedBy(key.path("api_key").asText(), key.path("api_secret")
-            .asText());
+        final RestClient bot =
+            RestClient.anonymous(exchange.url()).signedBy(key.path("api_key").asString(), key.path("api_secret")
+            .asString());
         // The bot has about 21 million in spot and 10 million in futures.
         assertEquals(31e12, bot.get("/api/v1/user/reserves").ok().json().path("leaves").valueStream().filter(leaf ->
-            "USDC".equals(leaf.path("asset").asText())).mapToLong(leaf -> leaf.path("units").asLong()).sum(), 1e11);
+            "USDC".equals(leaf.path("asset").asString())).mapToLong(leaf -> leaf.path("units").asLong()).sum(), 1e11);
         LostDatabase.rebuild(exchange);
         exchange.awaitReady();
         exchange.command("reconcile").ok();
@@ -411,14 +412,14 @@ final class PerpetualsSystemTest {
         final JsonNode key = exchange.credentials().path(DemoSetup.FEEDER);
         RestClient.JSON.writeValue(folder.resolve("sources.json").toFile(), IntStream.range(0, urls.length)
             .mapToObj(i -> Map.of("market", "ETH_USDC-PERP", "source", i + 1, "url", urls[i], "price", "")).toList());
-        DataFolder.writeAtomically(folder.resolve("secret"), key.path("api_secret").asText(), "rw-------");
+        DataFolder.writeAtomically(folder.resolve("secret"), key.path("api_secret").asString(), "rw-------");
         final Path config = Files.writeString(folder.resolve("bourse.conf"), """
             [index]
             sources-file = sources.json
             api-secret-file = secret
             api-key = %s
             exchange-url = %s
-            """.formatted(key.path("api_key").asText(), exchange.url()));
+            """.formatted(key.path("api_key").asString(), exchange.url()));
         return CompletableFuture.supplyAsync(() -> exchange.bourse("run", "index", "--config", config.toString()),
             Thread::startVirtualThread);
     }

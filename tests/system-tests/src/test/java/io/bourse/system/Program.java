@@ -1,10 +1,10 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.net.URI;
@@ -121,7 +121,7 @@ final class Program implements AutoCloseable {
     private JsonNode follow(final String[] words, final JsonNode answer) {
         final JsonNode body = answer.has("http") ? answer.path("body") : answer;
         switch (words[0]) {
-            case "let" -> variables.put(words[1], body.at(words[2]).asText());
+            case "let" -> variables.put(words[1], body.at(words[2]).asString());
             case "user" -> {
                 final RestClient user = exchange.client(body);
                 clients.put(words[1], user);
@@ -133,7 +133,7 @@ final class Program implements AutoCloseable {
             }
             case "by" -> {
                 final ObjectNode object = JSON.createObjectNode();
-                body.forEach(each -> object.set(each.path(words[1]).asText(), each));
+                body.forEach(each -> object.set(each.path(words[1]).asString(), each));
                 return object;
             }
             case "types" -> {
@@ -208,7 +208,7 @@ final class Program implements AutoCloseable {
     }
 
     private int port(final String field) throws IOException {
-        return Integer.parseInt(JSON.readTree(exchange.data().resolve("run.json").toFile()).path(field).asText().split(":")[1]);
+        return Integer.parseInt(JSON.readTree(exchange.data().resolve("run.json").toFile()).path(field).asString().split(":")[1]);
     }
 
     /** Of a list of the whole exchange, such as its assets, only the entries of this program remain. */
@@ -221,7 +221,7 @@ final class Program implements AutoCloseable {
     }
 
     private static boolean isOwn(final JsonNode entry) {
-        return entry.path("symbol").asText().contains("${") || entry.path("asset").asText().contains("${");
+        return entry.path("symbol").asString().contains("${") || entry.path("asset").asString().contains("${");
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class RecordedAnswer {
             }
             return common;
         }
-        return one.isNull() || !isOnlyTypes && one.equals(other) && !one.asText().matches(TIME) ? one : typeOf(one);
+        return one.isNull() || !isOnlyTypes && one.equals(other) && !one.asString().matches(TIME) ? one : typeOf(one);
     }
 
     /** Each field of the recorded answer that the actual one lacks, or has with another type or value. It may have more. */
@@ -51,7 +51,7 @@ final class RecordedAnswer {
     }
 
     private static void compare(final String path, final JsonNode recorded, final JsonNode actual, final List<String> found) {
-        if (path.endsWith("requires") && requiresFewerOptions(recorded.asText(), actual)) {
+        if (path.endsWith("requires") && requiresFewerOptions(recorded.asString(), actual)) {
             return;
         }
         if (recorded.isObject() && actual.isObject()) {
@@ -69,25 +69,25 @@ final class RecordedAnswer {
 
     /** Whether a decimal number has only gained the zeros that {@code /api/v3} writes. */
     private static boolean isPadded(final JsonNode recorded, final JsonNode actual) {
-        return recorded.isTextual() && actual.asText().matches("-?\\d+\\.\\d{8,}") &&
-            recorded.asText().equals(actual.asText().replaceAll("\\.?0+$", ""));
+        return recorded.isString() && actual.asString().matches("-?\\d+\\.\\d{8,}") &&
+            recorded.asString().equals(actual.asString().replaceAll("\\.?0+$", ""));
     }
 
     /** Whether two runs agree in a field only by chance, as in whether a bar is closed, or in a text that may change. */
     private static boolean isFree(final String name, final JsonNode object) {
-        return FREE_FIELDS.contains(name) && object.path(name).isTextual() || "msg".equals(name) && object.has("reason") ||
+        return FREE_FIELDS.contains(name) && object.path(name).isString() || "msg".equals(name) && object.has("reason") ||
             "x".equals(name) && object.path(name).isBoolean();
     }
 
     private static JsonNode typeOf(final JsonNode value) {
-        return NODES.textNode(TYPE + value.getNodeType());
+        return NODES.stringNode(TYPE + value.getNodeType());
     }
 
     /** A command line of a release still works if one of its options has become optional. */
     private static boolean requiresFewerOptions(final String recorded, final JsonNode actual) {
-        final List<String> required = List.of(actual.asText().split(" "));
+        final List<String> required = List.of(actual.asString().split(" "));
         final List<String> kept = new ArrayList<>(List.of(recorded.split(" ")));
         kept.removeIf(word -> word.startsWith("--") && !required.contains(word));
-        return actual.isTextual() && kept.equals(required);
+        return actual.isString() && kept.equals(required);
     }
 }

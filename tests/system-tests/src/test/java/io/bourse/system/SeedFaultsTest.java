@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.system.Desk.Money;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -433,7 +433,7 @@ final class SeedFaultsTest {
         user.delete("/api/v1/order?order_id=" + cancelled).ok();
         final JsonNode history = user.get("/api/v1/orders?status=all").ok().json();
         final List<String> states = new ArrayList<>();
-        history.forEach(order -> states.add(order.path("order_status").asText()));
+        history.forEach(order -> states.add(order.path("order_status").asString()));
         assertTrue(states.contains("FILLED") && states.contains("CANCELLED"), history::toString);
     }
 
@@ -560,13 +560,13 @@ final class SeedFaultsTest {
             buyer.post("/api/v1/order", Map.of("market", Desk.MARKET, "side", "BUY", "type", "MARKET", "quantity", "1.5")).ok();
         desk.expect(seller, order, "FILLED", "2");
         final JsonNode limitOrder = desk.find(seller, order);
-        assertEquals("LIMIT", limitOrder.path("order_type").asText(), limitOrder::toString);
-        assertEquals("SELL", limitOrder.path("side").asText(), limitOrder::toString);
-        assertEquals(seller.userId(), limitOrder.path("user_id").asText(), limitOrder::toString);
+        assertEquals("LIMIT", limitOrder.path("order_type").asString(), limitOrder::toString);
+        assertEquals("SELL", limitOrder.path("side").asString(), limitOrder::toString);
+        assertEquals(seller.userId(), limitOrder.path("user_id").asString(), limitOrder::toString);
         assertTrue(Math.abs(limitOrder.path("timestamp").asLong() - System.currentTimeMillis()) < 60_000, limitOrder::toString);
         final JsonNode marketOrder = desk.find(buyer, Long.parseLong(market.text("order_id")));
-        assertEquals("MARKET", marketOrder.path("order_type").asText(), marketOrder::toString);
-        assertEquals("FILLED", marketOrder.path("order_status").asText(), marketOrder::toString);
+        assertEquals("MARKET", marketOrder.path("order_type").asString(), marketOrder::toString);
+        assertEquals("FILLED", marketOrder.path("order_status").asString(), marketOrder::toString);
         final long cancelled = desk.buy(buyer, "80", "1");
         buyer.delete("/api/v1/order?order_id=" + cancelled).ok();
         desk.expect(buyer, cancelled, "CANCELLED", "0");
@@ -574,8 +574,8 @@ final class SeedFaultsTest {
 
     private static List<String> fills(final Answer answer) {
         final List<String> fills = new ArrayList<>();
-        answer.json().path("fills").forEach(fill -> fills.add(Desk.number(fill.path("price").asText()).toPlainString() + "x" +
-            Desk.number(fill.path("quantity").asText(fill.path("qty").asText())).toPlainString()));
+        answer.json().path("fills").forEach(fill -> fills.add(Desk.number(fill.path("price").asString()).toPlainString() + "x" +
+            Desk.number(fill.path("quantity").asString(fill.path("qty").asString())).toPlainString()));
         return fills;
     }
 }

@@ -1,12 +1,11 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -129,10 +128,10 @@ final class StandbySystemTest {
     /** Quantity in the book in units of 0.1, the quantity of each order. */
     private static long lotsInBook(final ExchangeProcess exchange) {
         final JsonNode bids = RestClient.anonymous(exchange.url()).get("/api/v1/depth?symbol=" + MARKET).json().path("bids");
-        return bids.size() == 1 ? Math.round(10 * Double.parseDouble(bids.get(0).get(1).asText())) : -bids.size();
+        return bids.size() == 1 ? Math.round(10 * Double.parseDouble(bids.get(0).get(1).asString())) : -bids.size();
     }
 
-    private static void assertStatus(final ExchangeProcess exchange) throws JsonProcessingException {
+    private static void assertStatus(final ExchangeProcess exchange) {
         exchange.command("snapshot").ok();
         final JsonNode status = RestClient.JSON.readTree(exchange.command("status", "--json").ok().output());
         assertEquals(3, status.path("members").size());
@@ -149,7 +148,7 @@ final class StandbySystemTest {
         final String text = exchange.command("status").ok().output();
         assertTrue(text.contains("snapshot at"), text);
         for (final String field : List.of("binaryAddress", "fixAddress")) {
-            final List<String> addresses = status.path("gateways").findValuesAsText(field).stream().distinct().toList();
+            final List<String> addresses = status.path("gateways").findValuesAsString(field).stream().distinct().toList();
             assertEquals(2, addresses.size(), field);
             assertTrue(text.contains(String.join(", ", addresses)), text);
         }

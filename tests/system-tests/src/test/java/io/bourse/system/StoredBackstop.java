@@ -1,7 +1,7 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class StoredBackstop implements StoredExchange.Part {
         StoredExchange.order(victim, "BUY" + terms);
         Await.until("a takeover", Duration.ofSeconds(60), () -> {
             StoredPerpetual.awaitMark(exchange, MARKET, 91);
-            return victim.get(API + "/orders?status=all").ok().json().findValuesAsText("strategy_type").contains(LIQUIDATED);
+            return victim.get(API + "/orders?status=all").ok().json().findValuesAsString("strategy_type").contains(LIQUIDATED);
         });
         StoredPerpetual.awaitMark(exchange, MARKET, 100);
         return victim;

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +68,6 @@ final class StoredBank implements StoredExchange.Part {
 
     private List<String> export(final ExchangeProcess exchange, final String batch) {
         return operator.at(exchange.url()).post(API + BATCHES, Map.of("batch", batch)).ok().json()
-            .findValuesAsText("withdrawal_id");
+            .findValuesAsString("withdrawal_id");
     }
 }

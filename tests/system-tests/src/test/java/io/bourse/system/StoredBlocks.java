@@ -67,7 +67,7 @@ final class StoredBlocks implements StoredExchange.Part {
         final RestClient user = maker.at(exchange.url());
         final int count = orderCount + ORDERS_PER_ROUND;
         assertEquals(count, user.get(API + "/orders?status=all").ok().json().size());
-        final List<String> causes = user.get(API + "/user/ledger?limit=1000").ok().json().findValuesAsText("cause");
+        final List<String> causes = user.get(API + "/user/ledger?limit=1000").ok().json().findValuesAsString("cause");
         assertEquals(count, Collections.frequency(causes, "ORDER_LOCKED"));
         // Both the amendment and the cancel release money.
         assertEquals(2 * count, Collections.frequency(causes, "ORDER_RELEASED"));

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -46,7 +46,7 @@ final class StoredBookings implements StoredExchange.Part {
             """.formatted(FIRST_DAY.plusDays(statements.size()), personalReference, balance + 500, balance + 540, balance + 535));
         final JsonNode bookings = upload(exchange, statements.getLast());
         credit(exchange, bookings.get(0));
-        operator.at(exchange.url()).post(API + BANK + "/bank-bookings/" + bookings.get(2).path("booking_id").asText(),
+        operator.at(exchange.url()).post(API + BANK + "/bank-bookings/" + bookings.get(2).path("booking_id").asString(),
             Map.of("booking_outcome", "OWN")).ok();
     }
 
@@ -59,7 +59,7 @@ final class StoredBookings implements StoredExchange.Part {
     @Override
     public void assertStored(final ExchangeProcess exchange) {
         final List<String> stored = operator.at(exchange.url()).get(API + ALL_BOOKINGS).ok().json()
-            .findValuesAsText("booking_outcome");
+            .findValuesAsString("booking_outcome");
         assertEquals(Collections.nCopies(statements.size(), OUTCOMES).stream().flatMap(List::stream).sorted().toList(),
             stored.stream().sorted().toList());
     }
@@ -71,12 +71,13 @@ final class StoredBookings implements StoredExchange.Part {
         for (final String statement : statements) {
             final JsonNode balances = user.get(API + "/user/balances").ok().json();
             final JsonNode bookings = upload(exchange, statement);
-            assertEquals(OUTCOMES, bookings.findValuesAsText("booking_outcome"));
+            assertEquals(OUTCOMES, bookings.findValuesAsString("booking_outcome"));
             credit(exchange, bookings.get(0));
             assertEquals(balances, user.get(API + "/user/balances").ok().json());
 
             credit(exchange, bookings.get(1));
-            assertEquals(List.of("CREDITED", "CREDITED", "OWN"), upload(exchange, statement).findValuesAsText("booking_outcome"));
+            assertEquals(List.of("CREDITED", "CREDITED", "OWN"),
+                upload(exchange, statement).findValuesAsString("booking_outcome"));
         }
     }
 
@@ -88,6 +89,6 @@ final class StoredBookings implements StoredExchange.Part {
 
     private void credit(final ExchangeProcess exchange, final JsonNode booking) {
         operator.at(exchange.url()).post(API + "/admin/users/" + customer.userId() + "/deposit", Map.of("asset", "EUR",
-            "quantity", booking.path("quantity").asText(), "reference", booking.path("booking_id").asText())).ok();
+            "quantity", booking.path("quantity").asString(), "reference", booking.path("booking_id").asString())).ok();
     }
 }

@@ -45,7 +45,7 @@ final class StoredPerpetual implements StoredExchange.Part {
         order(exchange, holder, "BUY price=91 quantity=10");
         Await.until("a liquidation", PATIENCE, () -> {
             awaitMark(exchange, MARKET, 91);
-            return victim.get(API + "/futures/ledger").ok().json().findValuesAsText("cause").contains("LIQUIDATION");
+            return victim.get(API + "/futures/ledger").ok().json().findValuesAsString("cause").contains("LIQUIDATION");
         });
         awaitMark(exchange, MARKET, 100);
         reducingIds.add(order(exchange, holder, "SELL price=105 quantity=1 reduce_only=true strategy_id=7"));
@@ -80,9 +80,9 @@ final class StoredPerpetual implements StoredExchange.Part {
     /** What an operator finds and does after a restore. */
     static void assertHaltedAndOpen(final ExchangeProcess exchange) {
         final RestClient operator = exchange.operator();
-        for (final String market : operator.get(API + "/perpetuals").ok().json().findValuesAsText("symbol")) {
+        for (final String market : operator.get(API + "/perpetuals").ok().json().findValuesAsString("symbol")) {
             Await.until("the halt of " + market, PATIENCE, () ->
-                "HALT".equals(operator.get(API + "/perpetuals?symbol=" + market).ok().json().at("/0/state").asText()));
+                "HALT".equals(operator.get(API + "/perpetuals?symbol=" + market).ok().json().at("/0/state").asString()));
             operator.post(API + "/admin/markets/" + market + "/state", Map.of("state", "TRADING")).ok();
         }
     }
@@ -107,7 +107,7 @@ final class StoredPerpetual implements StoredExchange.Part {
             feeder.post(API + "/admin/index",
                 Map.of("market", market, "source", 1, "price", price, "timestamp", System.currentTimeMillis())).ok();
             return exchange.operator().get(API + "/perpetuals").ok().json().valueStream()
-                .filter(each -> each.path("symbol").asText().equals(market))
+                .filter(each -> each.path("symbol").asString().equals(market))
                 .anyMatch(each -> each.path("mark_price").asDouble() == price && !each.path("is_index_stale").asBoolean());
         });
     }

@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -103,9 +103,9 @@ final class StressStories {
             return name + " was answered " + answer;
         }
         final JsonNode order = desk.find(user, Long.parseLong(answer.text("order_id")));
-        final boolean isOwn = order.path("client_order_id").asText().equals(name) &&
-            Desk.number(order.path("price").asText()).equals(Desk.number(price)) &&
-            order.path("user_id").asText().equals(user.userId());
+        final boolean isOwn = order.path("client_order_id").asString().equals(name) &&
+            Desk.number(order.path("price").asString()).equals(Desk.number(price)) &&
+            order.path("user_id").asString().equals(user.userId());
         return isOwn ? "" : name + " at " + price + " is " + order;
     }
 

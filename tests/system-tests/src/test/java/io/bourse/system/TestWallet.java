@@ -1,11 +1,11 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.wallet.NetworkAgent;
 import io.bourse.wallet.NetworkAgent.Round;
 import io.bourse.wallet.WalletFolder;
 import io.bourse.wallet.store.Sql;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.net.URI;
@@ -41,10 +41,10 @@ final class TestWallet implements AutoCloseable {
         this.name = name;
         this.miner = miner;
         settings = (ObjectNode) RestClient.JSON.readTree(json);
-        final List<String> listed = rig.operator().get("/api/v1/assets").ok().json().findValuesAsText("symbol");
+        final List<String> listed = rig.operator().get("/api/v1/assets").ok().json().findValuesAsString("symbol");
         settings.get("assets").propertyStream().map(Map.Entry::getKey).filter(asset -> !listed.contains(asset)).forEach(asset ->
             rig.operator().post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
-        final URI url = URI.create(settings.get("url").asText());
+        final URI url = URI.create(settings.get("url").asString());
         node = new FaultyProxy(url, steps);
         exchange = new FaultyProxy(URI.create(rig.exchange().url()), steps);
         settings.put("url", node.url() + url.getPath()).put("confirmations", 3).put("statement_seconds", 0)
@@ -151,12 +151,12 @@ final class TestWallet implements AutoCloseable {
     }
 
     String hot() {
-        return rig.custodian().get("/api/v1/admin/networks/" + name + "/addresses").ok().json().at("/0/address").asText();
+        return rig.custodian().get("/api/v1/admin/networks/" + name + "/addresses").ok().json().at("/0/address").asString();
     }
 
     boolean isOpen() {
         return rig.operator().get("/api/v1/networks").ok().json().valueStream()
-            .filter(it -> it.get("network").asText().equals(name)).allMatch(it -> it.get("is_open").asBoolean());
+            .filter(it -> it.get("network").asString().equals(name)).allMatch(it -> it.get("is_open").asBoolean());
     }
 
     private void stop() {

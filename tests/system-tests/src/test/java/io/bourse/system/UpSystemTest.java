@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
@@ -11,6 +10,7 @@ import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -100,8 +100,8 @@ final class UpSystemTest {
             start BookBuilder "$@" SOL_USDC
             await DropCopy 'order .*, SELL 517 '
             await BookBuilder '^trade '
-            """, "examples", RunFile.require(DataFolder.at(exchange.data())).path("binaryAddress").asText(),
-            alice.path("api_key").asText(), alice.path("api_secret").asText())).ok();
+            """, "examples", RunFile.require(DataFolder.at(exchange.data())).path("binaryAddress").asString(),
+            alice.path("api_key").asString(), alice.path("api_secret").asString())).ok();
     }
 
     private static void assertLoadRunsOverEveryProtocol(final ExchangeProcess exchange) {
@@ -123,7 +123,7 @@ final class UpSystemTest {
             Map.of("asset", "SOL", "quantity", "1", "idempotency_key", "w", "address_id", id)).ok().text("locked"));
 
         Await.until("the settlement by the play wallet", PATIENCE,
-            () -> "SETTLED".equals(user.get("/api/v1/user/transfers").json().at("/0/transfer_status").asText()));
+            () -> "SETTLED".equals(user.get("/api/v1/user/transfers").json().at("/0/transfer_status").asString()));
     }
 
     /**

@@ -74,7 +74,7 @@ abstract class WalletCampaignCases extends EvmCases {
             wallet.round();
         }
         wallet.until("all payments", () -> alice.key().get("/api/v1/user/withdrawals?limit=1000&asset=" + gold).ok().json()
-            .findValuesAsText("withdrawal_status").equals(Collections.nCopies(ROUNDS, "SETTLED")));
+            .findValuesAsString("withdrawal_status").equals(Collections.nCopies(ROUNDS, "SETTLED")));
         wallet.blocks(3);
         recipients.values().forEach(address -> assertCoins("2", anvil.chain.balance(anvil.token, address)));
         assertEquals(Stream.concat(Stream.of("100 CREDITED"), Collections.nCopies(ROUNDS, "3 CREDITED").stream()).toList(),

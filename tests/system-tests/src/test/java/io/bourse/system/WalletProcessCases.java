@@ -65,7 +65,7 @@ abstract class WalletProcessCases {
             List.of("bash", "-c", "./bourse run wallet --config \"$1\" > \"$2\" 2>&1 & echo $! > \"$2.pid\"", "-", config,
             host.resolve("log").toString())).ok();
         awaitMining("the network", () -> rig.operator().get("/api/v1/networks").ok().json().valueStream()
-            .anyMatch(it -> it.get("network").asText().equals("HOST") && it.get("is_open").asBoolean()));
+            .anyMatch(it -> it.get("network").asString().equals("HOST") && it.get("is_open").asBoolean()));
         anvil.send(null, alice.depositAddress("HOSTE"), "5");
         awaitMining("the deposit", () -> alice.balance("HOSTE").signum() > 0);
         final String outside = Anvil.newAddress();
@@ -104,7 +104,7 @@ abstract class WalletProcessCases {
         final AlertedGauge problems = new AlertedGauge(metricsPort, "bourse_wallet_problems", "HOST");
         difference.await("agreement", value -> value == 0);
         problems.await("no problem", value -> value == 0);
-        final String hot = rig.custodian().get("/api/v1/admin/networks/HOST/addresses").ok().json().at("/0/address").asText();
+        final String hot = rig.custodian().get("/api/v1/admin/networks/HOST/addresses").ok().json().at("/0/address").asString();
         addWei(hot, BigInteger.TEN.pow(18));
         difference.await("one ether", value -> Math.abs(value) == 1);
         assertEquals(4, exchange.command("reconcile").exitCode());
@@ -118,7 +118,7 @@ abstract class WalletProcessCases {
 
     private void addWei(final String address, final BigInteger wei) {
         anvil.call("anvil_setBalance", address,
-            "0x" + Numeric.toBigInt(anvil.call("eth_getBalance", address, "latest").asText()).add(wei).toString(16));
+            "0x" + Numeric.toBigInt(anvil.call("eth_getBalance", address, "latest").asString()).add(wei).toString(16));
         anvil.mine();
     }
 

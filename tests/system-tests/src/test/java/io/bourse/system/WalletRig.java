@@ -1,9 +1,9 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.demo.scenes.Customer;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ record WalletRig(ExchangeProcess exchange, RestClient operator, RestClient custo
     /** Quantity and status of each, sorted. */
     static List<String> deposits(final Customer customer, final String asset) {
         return customer.key().get("/api/v1/user/deposits?limit=1000&asset=" + asset).ok().json().valueStream()
-            .map(it -> it.get("quantity").asText() + " " + it.get("deposit_status").asText()).sorted().toList();
+            .map(it -> it.get("quantity").asString() + " " + it.get("deposit_status").asString()).sorted().toList();
     }
 
     /** Saves the address, asks for a withdrawal and returns its id. */
@@ -57,11 +57,11 @@ record WalletRig(ExchangeProcess exchange, RestClient operator, RestClient custo
 
     static JsonNode withdrawal(final Customer customer, final String id) {
         return customer.key().get("/api/v1/user/withdrawals?limit=1000").ok().json().valueStream()
-            .filter(it -> it.get("withdrawal_id").asText().equals(id)).findFirst().orElseThrow();
+            .filter(it -> it.get("withdrawal_id").asString().equals(id)).findFirst().orElseThrow();
     }
 
     static String status(final Customer customer, final String withdrawalId) {
-        return withdrawal(customer, withdrawalId).get("withdrawal_status").asText();
+        return withdrawal(customer, withdrawalId).get("withdrawal_status").asString();
     }
 
     static void assertCoins(final String expected, final BigDecimal actual) {

@@ -66,7 +66,7 @@ final class WalletSystemTest {
         assertEquals(1, without.exitCode());
         assertTrue(without.output().contains("npm install -g @foundry-rs/anvil"), without.output());
         assertEquals("0x" + Anvil.code("DemoToken"),
-            anvil.call("eth_getBlockByNumber", "0x1", true).at("/transactions/0/input").asText());
+            anvil.call("eth_getBlockByNumber", "0x1", true).at("/transactions/0/input").asString());
     }
 
     @Nested

@@ -1,11 +1,11 @@
 package io.bourse.wallet.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.wallet.store.Batch;
 import io.bourse.wallet.store.Block;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Payment;
 import io.bourse.wallet.store.Transfer;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -39,13 +39,13 @@ public final class BitcoinChain implements Chain {
     @Override
     public long height() {
         final JsonNode state = node.require("getblockchaininfo");
-        if (!state.get("chain").asText().equals(settings.chain())) {
-            throw new Problem("the node is on chain " + state.get("chain").asText() + ", not on " + settings.chain());
+        if (!state.get("chain").asString().equals(settings.chain())) {
+            throw new Problem("the node is on chain " + state.get("chain").asString() + ", not on " + settings.chain());
         }
         if (state.get("initialblockdownload").asBoolean()) {
             throw new Problem("the node is behind: it is catching up");
         }
-        settings.requireRecent(node.require("getblockheader", state.get("bestblockhash").asText()).get("time").asLong());
+        settings.requireRecent(node.require("getblockheader", state.get("bestblockhash").asString()).get("time").asLong());
         return state.get("blocks").asLong();
     }
 
@@ -78,7 +78,7 @@ public final class BitcoinChain implements Chain {
 
     @Override
     public String hash(final long height) {
-        return node.require("getblockhash", height).asText();
+        return node.require("getblockhash", height).asString();
     }
 
     /** A block's reward cannot be spent for 100 blocks, so it counts as a transfer of the block in which it matures. */
@@ -88,7 +88,7 @@ public final class BitcoinChain implements Chain {
         if (whole.get("tx").size() != whole.get("nTx").asInt()) {
             throw new Problem("the node has left out transactions of block " + height);
         }
-        final Block block = new Block(whole.get("hash").asText(), whole.get("previousblockhash").asText());
+        final Block block = new Block(whole.get("hash").asString(), whole.get("previousblockhash").asString());
         if (height - MATURITY_BLOCKS >= Math.min(holdings.start(), settings.firstBlock(asset))) {
             add(block, reward(height - MATURITY_BLOCKS));
         }
@@ -99,16 +99,16 @@ public final class BitcoinChain implements Chain {
     /** With the hash of its block, the node finds a transaction without an index. */
     private JsonNode reward(final long height) {
         final String hash = hash(height);
-        return node.require("getrawtransaction", node.require("getblock", hash, 1).at("/tx/0").asText(), true, hash);
+        return node.require("getrawtransaction", node.require("getblock", hash, 1).at("/tx/0").asString(), true, hash);
     }
 
     /** The inputs of the wallet go to the hot address, which pays the outputs and the fee. */
     private void add(final Block block, final JsonNode transaction) {
-        final String id = transaction.get("txid").asText();
+        final String id = transaction.get("txid").asString();
         long sender = Transfer.OUTSIDE;
         BigDecimal fee = BigDecimal.ZERO;
         for (final JsonNode input : transaction.get("vin")) {
-            final String slot = input.path("txid").asText() + ":" + input.path("vout").asText();
+            final String slot = input.path("txid").asString() + ":" + input.path("vout").asString();
             final Block.Coin coin = block.coins().stream().filter(each -> each.slot().equals(slot)).findFirst()
                 .orElseGet(() -> holdings.coin(slot));
             if (coin != null) {
@@ -121,9 +121,9 @@ public final class BitcoinChain implements Chain {
         for (final JsonNode output : transaction.get("vout")) {
             // Bitcoin Core has "address" from version 22 on.
             final JsonNode script = output.path("scriptPubKey");
-            final String address = script.path("address").asText(script.path("addresses").path(0).asText());
-            final Transfer it = new Transfer(id, output.path("n").asText(), asset, sender, holdings.number(address), address,
-                output.path("value").decimalValue());
+            final String address = script.path("address").asString(script.path("addresses").path(0).asString());
+            final Transfer it = new Transfer(id, output.path("n").asString(), asset, sender, holdings.number(address), address,
+                output.path("value").decimalValue(BigDecimal.ZERO));
             if (it.receiver() != Transfer.OUTSIDE) {
                 block.coins().add(new Block.Coin(id + ":" + it.position(), it.receiver(), it.quantity()));
             }
@@ -139,9 +139,9 @@ public final class BitcoinChain implements Chain {
 
     @Override
     public List<Transfer> unconfirmed() {
-        return node.require("listunspent", 0, 0).valueStream().map(it -> new Transfer(it.get("txid").asText(),
-            it.get("vout").asText(), asset, Transfer.OUTSIDE, holdings.number(it.path("address").asText()),
-            it.path("address").asText(), it.get("amount").decimalValue())).filter(Transfer::isDeposit).toList();
+        return node.require("listunspent", 0, 0).valueStream().map(it -> new Transfer(it.get("txid").asString(),
+            it.get("vout").asString(), asset, Transfer.OUTSIDE, holdings.number(it.path("address").asString()),
+            it.path("address").asString(), it.get("amount").decimalValue())).filter(Transfer::isDeposit).toList();
     }
 
     @Override
@@ -158,24 +158,24 @@ public final class BitcoinChain implements Chain {
     @Override
     public Optional<String> spelling(final String address) {
         final JsonNode result = node.require("validateaddress", address);
-        return result.get("isvalid").asBoolean() ? Optional.of(result.get("address").asText()) : Optional.empty();
+        return result.get("isvalid").asBoolean() ? Optional.of(result.get("address").asString()) : Optional.empty();
     }
 
     /** The chain confirms the coins of the records, and the node's wallet adds those that the records lack. */
     @Override
     public BigDecimal balance(final List<Long> numbers, final String symbol, final long height) {
         final Stream<BigDecimal> recorded = numbers.stream().flatMap(number -> holdings.coinsOf(number).stream())
-            .map(coin -> payments.unspent(coin, false).path("value").decimalValue());
+            .map(coin -> payments.unspent(coin, false).path("value").decimalValue(BigDecimal.ZERO));
         final Stream<BigDecimal> others = node
             .require("listunspent", 1, CONFIRMATIONS_MAX, numbers.stream().map(holdings::address).toList()).valueStream()
-            .filter(it -> holdings.coin(it.get("txid").asText() + ":" + it.get("vout").asText()) == null)
+            .filter(it -> holdings.coin(it.get("txid").asString() + ":" + it.get("vout").asString()) == null)
             .map(it -> it.get("amount").decimalValue());
         return Stream.concat(recorded, others).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     @Override
     public boolean isAtTip() {
-        return node.require("getbestblockhash").asText().equals(holdings.hash(holdings.tip()));
+        return node.require("getbestblockhash").asString().equals(holdings.hash(holdings.tip()));
     }
 
     @Override

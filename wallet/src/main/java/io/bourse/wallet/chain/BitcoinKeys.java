@@ -1,8 +1,8 @@
 package io.bourse.wallet.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Transfer;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Map;
@@ -37,9 +37,9 @@ final class BitcoinKeys {
             if (!owns(number, address)) {
                 throw new Problem("the node's wallet lacks the key of " + address + ": load the backup of the right wallet");
             }
-            final String script = node.require("validateaddress", address).get("scriptPubKey").asText();
+            final String script = node.require("validateaddress", address).get("scriptPubKey").asString();
             sign(node.require("createrawtransaction", List.of(Map.of("txid", NO_TRANSACTION, "vout", 0)),
-                List.of(Map.of(address, "1"))).asText(),
+                List.of(Map.of(address, "1"))).asString(),
                 List.of(Map.of("txid", NO_TRANSACTION, "vout", 0, "scriptPubKey", script, "amount", "1")));
         }
     }
@@ -65,9 +65,9 @@ final class BitcoinKeys {
     String sign(final String transaction, final List<Map<String, Object>> coins) {
         final JsonNode signed = unlocked("signrawtransactionwithwallet", transaction, coins);
         if (!signed.get("complete").asBoolean()) {
-            throw new Problem.Refused("", "the node's wallet cannot sign: " + signed.at("/errors/0/error").asText());
+            throw new Problem.Refused("", "the node's wallet cannot sign: " + signed.at("/errors/0/error").asString());
         }
-        return signed.get("hex").asText();
+        return signed.get("hex").asString();
     }
 
     private boolean isMine(final String address) {
@@ -76,13 +76,13 @@ final class BitcoinKeys {
 
     private String nextAddress() {
         try {
-            return node.require("getnewaddress", "", "bech32").asText();
+            return node.require("getnewaddress", "", "bech32").asString();
         } catch (final Problem.Refused refused) {
             if (!refused.code().equals(KEYPOOL_EMPTY)) {
                 throw refused;
             }
             unlocked("keypoolrefill");
-            return node.require("getnewaddress", "", "bech32").asText();
+            return node.require("getnewaddress", "", "bech32").asString();
         }
     }
 

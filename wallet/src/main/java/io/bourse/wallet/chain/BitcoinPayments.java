@@ -1,12 +1,12 @@
 package io.bourse.wallet.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.wallet.store.Batch;
 import io.bourse.wallet.store.Block.Coin;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Payment;
 import io.bourse.wallet.store.Payment.Order;
 import io.bourse.wallet.store.Transfer;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -83,7 +83,8 @@ final class BitcoinPayments {
         final Optional<JsonNode> rival = batch.payments().stream().flatMap(payment -> payment.versions().reversed().stream())
             .map(Payment.Version::transactionId).distinct().map(this::mempoolEntry).flatMap(Optional::stream).findFirst();
         // A replacement also pays for all that recipients have built on the transaction (BIP 125, rule 3).
-        final BigDecimal evicted = rival.map(entry -> entry.at("/fees/descendant").decimalValue()).orElse(BigDecimal.ZERO);
+        final BigDecimal evicted =
+            rival.map(entry -> entry.at("/fees/descendant").decimalValue(BigDecimal.ZERO)).orElse(BigDecimal.ZERO);
         final Function<BigDecimal, BigDecimal> raised = size -> rate.multiply(size).max(
             (batch.fee().signum() == 0 ? rate.multiply(size) : batch.fee()).multiply(Chain.FEE_STEP).max(evicted)
             .add(relayRate.multiply(size)));
@@ -113,7 +114,7 @@ final class BitcoinPayments {
     /** A replacement that the node would refuse is neither shown to customers nor counted as a raise. */
     private void requireAcceptable(final Signing.Signed signed) {
         final JsonNode verdict = node.require("testmempoolaccept", List.of(signed.bytes()), 0).path(0);
-        final String reason = verdict.path("reject-reason").asText();
+        final String reason = verdict.path("reject-reason").asString();
         if (!verdict.path("allowed").asBoolean() && !reason.contains("already")) {
             throw new Problem.Refused("", "the node would reject the replacement: " + reason);
         }
@@ -153,9 +154,9 @@ final class BitcoinPayments {
             outputs.add(Map.of(holdings.address(Transfer.HOT), change.toPlainString()));
         }
         final String bytes = keys.sign(node.require("createrawtransaction", inputs.stream().map(coin ->
-            Map.of("txid", transactionId(coin), "vout", position(coin), "sequence", SEQUENCE)).toList(), outputs).asText(),
+            Map.of("txid", transactionId(coin), "vout", position(coin), "sequence", SEQUENCE)).toList(), outputs).asString(),
             List.of());
-        return new Signing.Signed(node.require("decoderawtransaction", bytes).get("txid").asText(), bytes,
+        return new Signing.Signed(node.require("decoderawtransaction", bytes).get("txid").asString(), bytes,
             hasChange ? fee : fee.add(change), inputs.stream().map(Coin::slot).toList());
     }
 
@@ -179,7 +180,7 @@ final class BitcoinPayments {
 
     /** A node without an estimate has no "feerate". Its rates are per 1,000 virtual bytes. */
     private BigDecimal rate() {
-        return node.require("estimatesmartfee", TARGET_BLOCKS).path("feerate").decimalValue()
+        return node.require("estimatesmartfee", TARGET_BLOCKS).path("feerate").decimalValue(BigDecimal.ZERO)
             .max(node.require("getmempoolinfo").get("mempoolminfee").decimalValue()).movePointLeft(3).min(settings.maxFeeRate());
     }
 

@@ -1,11 +1,11 @@
 package io.bourse.wallet.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.bourse.wallet.store.Block;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Transfer;
 import org.web3j.crypto.Hash;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -45,12 +45,12 @@ final class EvmBlocks {
     }
 
     static BigInteger number(final JsonNode hex) {
-        return hex.asText("").length() <= 2 ? BigInteger.ZERO : new BigInteger(hex.asText().substring(2), 16);
+        return hex.asString("").length() <= 2 ? BigInteger.ZERO : new BigInteger(hex.asString().substring(2), 16);
     }
 
     /** For a number that decides about money, where an empty response must not count as zero. */
     static BigInteger amount(final JsonNode hex) {
-        if (hex.asText("").length() <= 2) {
+        if (hex.asString("").length() <= 2) {
             throw new Problem.Refused("", "the node has responded with an empty value");
         }
         return number(hex);
@@ -66,7 +66,7 @@ final class EvmBlocks {
 
     Block read(final long height, final boolean isTraced) {
         final JsonNode whole = node.require("eth_getBlockByNumber", hex(height), true);
-        final Block block = new Block(whole.get("hash").asText(), whole.get("parentHash").asText());
+        final Block block = new Block(whole.get("hash").asString(), whole.get("parentHash").asString());
         final JsonNode transactions = whole.get("transactions");
         if (transactions.isEmpty() && number(whole.path("gasUsed")).signum() > 0) {
             throw new Problem("the node has left out the transactions of block " + height);
@@ -78,11 +78,11 @@ final class EvmBlocks {
         final JsonNode traces = isTraced ? traces(block.hash(), transactions.size()) : JsonNodeFactory.instance.arrayNode();
         for (int i = 0; i < transactions.size(); i++) {
             final JsonNode transaction = transactions.get(i);
-            final String id = transaction.get("hash").asText();
+            final String id = transaction.get("hash").asString();
             final List<Transfer> moved = new ArrayList<>();
             addEther(moved, id, transaction);
             traces.path(i).path("result").path("calls").forEach(call -> addCall(moved, id, call));
-            final long sender = holdings.number(transaction.get("from").asText());
+            final long sender = holdings.number(transaction.get("from").asString());
             // The receipt of a deposit that returns after a reorganisation does not depend on the node's index of logs.
             if (!moved.isEmpty() || sender != Transfer.OUTSIDE || hasLogs.test(id) || holdings.hasDeposited(id)) {
                 addExecuted(block, transaction, sender, moved);
@@ -92,9 +92,9 @@ final class EvmBlocks {
     }
 
     private void addExecuted(final Block block, final JsonNode transaction, final long sender, final List<Transfer> moved) {
-        final String id = transaction.get("hash").asText();
+        final String id = transaction.get("hash").asString();
         final JsonNode receipt = node.require("eth_getTransactionReceipt", id);
-        if (!receipt.get("blockHash").asText().equals(block.hash())) {
+        if (!receipt.get("blockHash").asString().equals(block.hash())) {
             throw new Problem("the node has replaced the block " + block.hash() + " while it was read");
         }
         if (amount(receipt.path("status")).signum() != 0) {
@@ -103,7 +103,7 @@ final class EvmBlocks {
         }
         if (sender != Transfer.OUTSIDE) {
             block.transfers().add(Transfer.fee(id, settings.ownCoin(), sender, fees.paid(receipt)));
-            block.spends().put(slot(transaction.get("from").asText(), number(transaction.get("nonce")).longValueExact()), id);
+            block.spends().put(slot(transaction.get("from").asString(), number(transaction.get("nonce")).longValueExact()), id);
         }
     }
 
@@ -114,7 +114,7 @@ final class EvmBlocks {
             if (!assetByContract.isEmpty()) {
                 node.require("eth_getLogs",
                     Map.of("blockHash", blockHash, "address", assetByContract.keySet(), "topics", List.of(TRANSFER)))
-                    .forEach(log -> addLog(moved, log.get("transactionHash").asText(), log));
+                    .forEach(log -> addLog(moved, log.get("transactionHash").asString(), log));
             }
         } catch (final Problem.Refused tooMany) {
             return id -> true;
@@ -139,7 +139,7 @@ final class EvmBlocks {
     /** A call that is reverted takes back all calls in it. The value of a DELEGATECALL or CALLCODE stays where it is. */
     private void addCall(final List<Transfer> moved, final String id, final JsonNode call) {
         if (!call.hasNonNull("error")) {
-            if (call.path("type").asText().matches("CALL|SELFDESTRUCT")) {
+            if (call.path("type").asString().matches("CALL|SELFDESTRUCT")) {
                 addEther(moved, id, call);
             }
             call.path("calls").forEach(inner -> addCall(moved, id, inner));
@@ -149,16 +149,16 @@ final class EvmBlocks {
     private void addEther(final List<Transfer> moved, final String id, final JsonNode call) {
         final BigInteger value = number(call.path("value"));
         if (value.signum() > 0) {
-            add(moved, id, settings.ownCoin(), call.path("from").asText(), call.path("to").asText(""), value);
+            add(moved, id, settings.ownCoin(), call.path("from").asString(), call.path("to").asString(""), value);
         }
     }
 
     /** The Transfer of ERC-721 has the same signature and a fourth topic. */
     private void addLog(final List<Transfer> moved, final String id, final JsonNode log) {
-        final String asset = assetByContract.get(log.get("address").asText().toLowerCase(Locale.ROOT));
+        final String asset = assetByContract.get(log.get("address").asString().toLowerCase(Locale.ROOT));
         final JsonNode topics = log.get("topics");
-        if (asset != null && topics.size() == TOPICS && topics.get(0).asText().equals(TRANSFER) &&
-            log.get("data").asText().length() == WORD_LENGTH) {
+        if (asset != null && topics.size() == TOPICS && topics.get(0).asString().equals(TRANSFER) &&
+            log.get("data").asString().length() == WORD_LENGTH) {
             add(moved, id, asset, address(topics.get(1)), address(topics.get(2)), number(log.get("data")));
         }
     }
@@ -180,6 +180,6 @@ final class EvmBlocks {
     }
 
     private static String address(final JsonNode topic) {
-        return "0x" + topic.asText().substring(WORD_LENGTH - ADDRESS_DIGITS);
+        return "0x" + topic.asString().substring(WORD_LENGTH - ADDRESS_DIGITS);
     }
 }

@@ -1,6 +1,5 @@
 package io.bourse.wallet.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.wallet.store.Batch;
 import io.bourse.wallet.store.Block;
 import io.bourse.wallet.store.Holdings;
@@ -8,6 +7,7 @@ import io.bourse.wallet.store.Payment;
 import io.bourse.wallet.store.Records;
 import io.bourse.wallet.store.Sql;
 import io.bourse.wallet.store.Transfer;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -118,7 +118,7 @@ public final class EvmChain implements Chain {
     private void trace(final long height) {
         if (settings.traces() && height > 0) {
             final JsonNode block = node.require("eth_getBlockByNumber", hex(height), false);
-            blocks.traces(block.get("hash").asText(), block.get("transactions").size());
+            blocks.traces(block.get("hash").asString(), block.get("transactions").size());
         }
     }
 
@@ -129,7 +129,7 @@ public final class EvmChain implements Chain {
             return;
         }
         final JsonNode decimals = node.require("eth_call", Map.of("to", coin.contract(), "data", Erc20.DECIMALS), "latest");
-        if (decimals.asText().equals("0x") || !number(decimals).equals(BigInteger.valueOf(coin.decimals()))) {
+        if (decimals.asString().equals("0x") || !number(decimals).equals(BigInteger.valueOf(coin.decimals()))) {
             throw new Problem.Refused("", "its contract is no token with " + coin.decimals() + " decimals");
         }
     }
@@ -141,7 +141,7 @@ public final class EvmChain implements Chain {
 
     @Override
     public String hash(final long height) {
-        return node.require("eth_getBlockByNumber", hex(height), false).get("hash").asText();
+        return node.require("eth_getBlockByNumber", hex(height), false).get("hash").asString();
     }
 
     @Override

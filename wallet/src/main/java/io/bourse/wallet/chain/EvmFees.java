@@ -1,10 +1,10 @@
 package io.bourse.wallet.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Transfer;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -111,7 +111,7 @@ final class EvmFees {
         BigInteger fee = lastL1Fee;
         for (final String oracle : List.copyOf(oracles)) {
             final JsonNode result = node.require("eth_call", Map.of("to", oracle, "data", GET_L1_FEE), "latest");
-            if (result.asText().equals("0x")) {
+            if (result.asString().equals("0x")) {
                 oracles.remove(oracle);
             }
             fee = fee.max(number(result));

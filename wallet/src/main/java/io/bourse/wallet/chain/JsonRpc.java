@@ -1,12 +1,13 @@
 package io.bourse.wallet.chain;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.bourse.net.Deadline;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +28,7 @@ public final class JsonRpc {
     private static final int DEPTH_MAX = 2_100;
     private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
         .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build()).build())
-        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+        .configureForJackson2().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int ANSWER_BYTES_MAX = 64 << 20;
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -52,12 +53,12 @@ public final class JsonRpc {
         final JsonNode answer;
         try {
             answer = JSON.readTree(response.body());
-        } catch (final IOException notJson) {
+        } catch (final JacksonException notJson) {
             throw unexpected(method, response);
         }
         if (answer.hasNonNull("error")) {
-            throw new Problem.Refused(answer.path("error").path("code").asText(),
-                "the node rejects " + method + ": " + answer.path("error").path("message").asText());
+            throw new Problem.Refused(answer.path("error").path("code").asString(""),
+                "the node rejects " + method + ": " + answer.path("error").path("message").asString(""));
         }
         if (!answer.has("result")) {
             throw unexpected(method, response);

@@ -1,6 +1,5 @@
 package io.bourse.deploy.admin.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
@@ -13,6 +12,7 @@ import io.bourse.deploy.servers.Stores;
 import io.bourse.gateway.transport.identity.Identity;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +85,7 @@ public class DoctorCommand implements Callable<Integer> {
         if (!folder.identity().equals(Optional.of(Identity.DEMO))) {
             new ControlChecks(() -> RunFile.connect(folder), () -> Stores.of(folder), report).run(Optional.empty());
         }
-        new PerpetualChecks(report).run(() -> List.of(run.get().path("httpUrl").asText()));
+        new PerpetualChecks(report).run(() -> List.of(run.get().path("httpUrl").asString()));
         KeptItem.outsideBackupOf(folder).forEach(item -> report.remind("keep", "no backup has " + item.title()));
     }
 }

@@ -1,9 +1,9 @@
 package io.bourse.deploy.admin.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.process.HealthCheck;
 import io.bourse.schema.InstrumentState;
+import tools.jackson.databind.JsonNode;
 
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -45,7 +45,7 @@ final class PerpetualChecks {
             return;
         }
         for (final JsonNode perpetual : perpetuals.json()) {
-            if (!InstrumentState.DELISTED.name().equals(perpetual.path("state").asText())) {
+            if (!InstrumentState.DELISTED.name().equals(perpetual.path("state").asString())) {
                 checkIndex(perpetual);
                 checkLiquidation(perpetual);
                 markets.json().valueStream().filter(it -> it.path("symbol").equals(perpetual.path("symbol")))
@@ -56,8 +56,8 @@ final class PerpetualChecks {
 
     private void checkIndex(final JsonNode market) {
         final JsonNode terms = market.path("terms");
-        final String[] weights = terms.path("source_weights").asText().split(",");
-        final String[] keys = terms.path("source_keys").asText("any").split(",");
+        final String[] weights = terms.path("source_weights").asString().split(",");
+        final String[] keys = terms.path("source_keys").asString("any").split(",");
         final List<String> used = IntStream.range(0, weights.length).filter(i -> !"0".equals(weights[i]))
             .mapToObj(i -> i < keys.length ? keys[i] : "any").toList();
         final int quorum = terms.path("min_sources").asInt();
@@ -95,7 +95,7 @@ final class PerpetualChecks {
 
     private void warnIf(final boolean isUnsafe, final JsonNode market, final String fact, final String advice) {
         if (isUnsafe) {
-            report.check(false, Report.Level.WARNING, SUBJECT, market.path("symbol").asText() + ' ' + fact, advice);
+            report.check(false, Report.Level.WARNING, SUBJECT, market.path("symbol").asString() + ' ' + fact, advice);
         }
     }
 

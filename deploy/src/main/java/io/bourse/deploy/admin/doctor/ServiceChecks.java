@@ -1,6 +1,5 @@
 package io.bourse.deploy.admin.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
@@ -18,6 +17,7 @@ import io.bourse.wallet.WalletFolder;
 import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.JsonRpc;
 import io.bourse.wallet.chain.Problem;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -43,10 +43,10 @@ final class ServiceChecks {
 
     void run(final DataFolder folder) {
         final JsonNode run = RunFile.require(folder);
-        final boolean isCluster = "cluster".equals(run.path("mode").asText());
+        final boolean isCluster = "cluster".equals(run.path("mode").asString());
         final int gatewayCount = isCluster ? Settings.ofRunningCluster(folder).gateways() : 1;
         new DatabaseChecks(report).run(() -> Stores.of(folder), true, gatewayCount);
-        checkRedis(run.path("redisUrl").asText());
+        checkRedis(run.path("redisUrl").asString());
         checkWallets(() -> RunFile.connect(folder));
     }
 
@@ -101,8 +101,8 @@ final class ServiceChecks {
     private void checkNode(final String network, final ChainSettings settings) {
         try {
             final JsonRpc node = new JsonRpc(settings.url(), settings.cookieFile());
-            final String chain = "evm".equals(settings.kind()) ? Long.decode(node.require("eth_chainId").asText()).toString()
-                : node.require("getblockchaininfo").path("chain").asText();
+            final String chain = "evm".equals(settings.kind()) ? Long.decode(node.require("eth_chainId").asString()).toString()
+                : node.require("getblockchaininfo").path("chain").asString();
             report.check(chain.equals(settings.chain()), FAILURE, "wallet", "the node of " + network + " is on chain " + chain,
                 "chains.json expects " + settings.chain());
         } catch (final Problem | NumberFormatException e) {

@@ -1,6 +1,5 @@
 package io.bourse.deploy.demo.scenes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.deploy.demo.DemoMarket;
@@ -8,6 +7,7 @@ import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.demo.LiquidityBot;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.schema.PositionCause;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -88,8 +88,9 @@ final class CrashMarket {
             Map.of("state", "HALT")));
         // The equity of the fund is published with the next mark price.
         TimeUnit.SECONDS.sleep(2);
-        return traders.stream().map(trader -> require(trader.get("/api/v1/futures/account")).at("/wallets/0/equity").asText("0"))
-            .map(BigDecimal::new).reduce(new BigDecimal(require(overview()).at("/perpetuals/0/fund_equity").asText()),
+        return traders.stream()
+            .map(trader -> require(trader.get("/api/v1/futures/account")).at("/wallets/0/equity").asString("0"))
+            .map(BigDecimal::new).reduce(new BigDecimal(require(overview()).at("/perpetuals/0/fund_equity").asString()),
             BigDecimal::add);
     }
 
@@ -97,7 +98,7 @@ final class CrashMarket {
     List<Closing> closings() {
         return traders.stream().flatMap(trader -> require(trader.get("/api/v1/futures/ledger?limit=1000")).valueStream())
             .filter(entry -> entry.has("quantity_change")).map(entry -> new Closing(entry.path("timestamp").asLong(),
-            PositionCause.valueOf(entry.path("cause").asText()), Math.abs(entry.path("quantity_change").asDouble())))
+            PositionCause.valueOf(entry.path("cause").asString()), Math.abs(entry.path("quantity_change").asDouble())))
             .filter(closing -> closing.cause() != PositionCause.TRADE).toList();
     }
 

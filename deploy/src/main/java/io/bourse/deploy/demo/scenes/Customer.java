@@ -26,8 +26,8 @@ public record Customer(RestClient key, RestClient session) {
 
     /** What it has of an asset, with what is locked. */
     public BigDecimal balance(final String asset) {
-        return key.get("/api/v1/user/balances").ok().json().valueStream().filter(it -> it.get("asset").asText().equals(asset))
-            .map(it -> new BigDecimal(it.get("available").asText()).add(new BigDecimal(it.get("locked").asText())))
+        return key.get("/api/v1/user/balances").ok().json().valueStream().filter(it -> it.get("asset").asString().equals(asset))
+            .map(it -> new BigDecimal(it.get("available").asString()).add(new BigDecimal(it.get("locked").asString())))
             .findFirst().orElse(BigDecimal.ZERO);
     }
 

@@ -48,7 +48,7 @@ public final class LiquidationCommand implements Callable<Integer> {
     }
 
     private int demonstrate(final DataFolder folder, final LocalCluster cluster) throws IOException, InterruptedException {
-        final RestClient gateway = RestClient.anonymous(RunFile.read(folder).orElseThrow().path("httpUrl").asText());
+        final RestClient gateway = RestClient.anonymous(RunFile.read(folder).orElseThrow().path("httpUrl").asString());
         final CrashMarket market = new CrashMarket(new DemoSetup(gateway, DemoCredentials.open(folder.credentials())));
         System.out.printf("%n%d traders open leveraged long positions%n", CrashMarket.LONGS);
         market.open();

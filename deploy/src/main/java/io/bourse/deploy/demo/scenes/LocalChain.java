@@ -1,12 +1,12 @@
 package io.bourse.deploy.demo.scenes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.wallet.chain.Erc20;
 import io.bourse.wallet.chain.JsonRpc;
 import io.bourse.wallet.chain.Problem;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,12 +67,12 @@ public final class LocalChain implements AutoCloseable {
     }
 
     public long height() {
-        return Long.decode(node.call("eth_blockNumber").asText());
+        return Long.decode(node.call("eth_blockNumber").asString());
     }
 
     /** One of the node's ten accounts. */
     public String account(final int index) {
-        return node.call("eth_accounts").get(index).asText();
+        return node.call("eth_accounts").get(index).asString();
     }
 
     /** Creates the token of DemoToken.sol, all of whose coins belong to an account, and returns its address. */
@@ -84,9 +84,9 @@ public final class LocalChain implements AutoCloseable {
 
     /** Creates a contract from byte code in hex, and returns its address. */
     public String create(final String owner, final String code) {
-        final String id = node.call("eth_sendTransaction", Map.of("from", owner, "data", "0x" + code)).asText();
+        final String id = node.call("eth_sendTransaction", Map.of("from", owner, "data", "0x" + code)).asString();
         Processes.await(() -> !node.call("eth_getTransactionReceipt", id).isNull(), TIMEOUT_MS);
-        return node.require("eth_getTransactionReceipt", id).get("contractAddress").asText();
+        return node.require("eth_getTransactionReceipt", id).get("contractAddress").asString();
     }
 
     /** Sends ether, or the coins of a token with 18 decimals, and returns the id of the transaction. */
@@ -95,14 +95,14 @@ public final class LocalChain implements AutoCloseable {
         // An estimate of the gas would be too low if a sweep empties the address first.
         return node.call("eth_sendTransaction", token == null ? Map.of("from", from, "to", to, "value", "0x" + units)
             : Map.of("from", from, "to", token, "gas", "0x20000", "data", Erc20.transfer(to, new BigInteger(units, 16))))
-                .asText();
+                .asString();
     }
 
     /** The ether of an address, or its coins of a token with 18 decimals. */
     public BigDecimal balance(final String token, final String address) {
         final JsonNode units = token == null ? node.call("eth_getBalance", address, "latest")
             : node.call("eth_call", Map.of("to", token, "data", Erc20.balanceOf(address)), "latest");
-        return new BigDecimal(new BigInteger(units.asText().substring(2), 16), ETHER_DECIMALS);
+        return new BigDecimal(new BigInteger(units.asString().substring(2), 16), ETHER_DECIMALS);
     }
 
     public void mine(final int blocks) {

@@ -1,6 +1,5 @@
 package io.bourse.deploy.demo.scenes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Ports;
@@ -15,6 +14,7 @@ import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -97,7 +97,7 @@ public final class WalletDemoCommand implements Callable<Integer> {
         running.push(Wallet.launch(wallet, exchange.client(DemoSetup.CUSTODIAN)));
         await("the wallet opens", () -> operator.get("/api/v1/networks").json().valueStream()
             .filter(network -> network.path("is_open").asBoolean()).count() == 2);
-        hot = operator.get("/api/v1/admin/networks/LOCAL/addresses").ok().json().get(0).get("address").asText();
+        hot = operator.get("/api/v1/admin/networks/LOCAL/addresses").ok().json().get(0).get("address").asString();
         alice = Customer.signUp(exchange.url(), "alice");
         bob = Customer.signUp(exchange.url(), "bob");
         moveCoins();
@@ -131,9 +131,9 @@ public final class WalletDemoCommand implements Callable<Integer> {
         counted.forEach(it -> progress.say(("%-4s  on the chain %s = ledger %s + operator %s + uncredited %s - network fees %s " +
             "- unsettled %s; difference %s")
             .formatted(Stream.of("asset", "on_chain", "net_deposits", "operator_float", "uncredited",
-                "network_fees", "unsettled", "difference").map(name -> it.get(name).asText()).toArray())));
+                "network_fees", "unsettled", "difference").map(name -> it.get(name).asString()).toArray())));
         final boolean isEqual =
-            counted.size() == 2 && counted.valueStream().allMatch(it -> it.get("difference").asText().equals("0")) &&
+            counted.size() == 2 && counted.valueStream().allMatch(it -> it.get("difference").asString().equals("0")) &&
             is(chain.balance(token, BOB_OUTSIDE), "39") && is(chain.balance(null, ALICE_OUTSIDE), "1.99");
         progress.say(isEqual ? "Chain and ledger agree.\n" : "Chain and ledger DIFFER.\n");
         return isEqual ? 0 : 1;

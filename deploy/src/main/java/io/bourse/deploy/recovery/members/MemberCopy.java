@@ -1,6 +1,5 @@
 package io.bourse.deploy.recovery.members;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.ClientOptions;
 import io.bourse.config.Principal;
 import io.bourse.deploy.config.ConfigOption;
@@ -15,6 +14,7 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.node.BackupNode;
 import io.bourse.node.BackupOptions;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public record MemberCopy(List<String> access, Progress progress) {
     public static MemberCopy ofRunning(final DataFolder folder, final Progress progress) {
         final JsonNode run = RunFile.require(folder);
         return new MemberCopy(access(RunFile.clusterHosts(run), run.path("clusterPortBase").asInt(),
-            Path.of(run.path("adminKeyFile").asText()), Settings.HOST), progress);
+            Path.of(run.path("adminKeyFile").asString()), Settings.HOST), progress);
     }
 
     /** Copies from the installation that this host belongs to. */

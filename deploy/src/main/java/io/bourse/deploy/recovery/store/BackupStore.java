@@ -1,9 +1,11 @@
 package io.bourse.deploy.recovery.store;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.agrona.collections.MutableLong;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -52,7 +54,7 @@ public final class BackupStore {
         DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSSSSSSS'Z.json.gz'", Locale.ROOT).withZone(ZoneOffset.UTC);
     /** Work on all chunks handles so many at a time, so that its memory does not grow with the store. */
     private static final int BATCH_COUNT = 100_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     private final ObjectStore objects;
     private final Seal seal;
@@ -340,7 +342,11 @@ public final class BackupStore {
     }
 
     private Manifest manifest(final Instant time) throws IOException {
-        return JSON.readValue(get(MANIFESTS + NAME.format(time)), Manifest.class);
+        try {
+            return JSON.readValue(get(MANIFESTS + NAME.format(time)), Manifest.class);
+        } catch (final JacksonException e) {
+            throw new IOException("the manifest of the backup of " + time + " cannot be read: " + e.getOriginalMessage(), e);
+        }
     }
 
     private int put(final String key, final byte[] content) throws IOException {

@@ -1,6 +1,5 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
@@ -15,6 +14,7 @@ import io.bourse.gateway.transport.websocket.StreamHub;
 import io.bourse.gateway.transport.websocket.Streams;
 import io.bourse.gateway.transport.websocket.Update;
 import io.bourse.marketdata.MarketDataView;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.Locale;
 import java.util.Map;
@@ -180,8 +180,8 @@ public final class CompatibleStreams implements Streams {
             Spelling.levels(instrument, event.path("a"));
             return event.put("e", "depthUpdate").toString();
         }
-        event.put("M", true).put("p", Spelling.price(instrument, event.path("p").asText()))
-            .put("q", Spelling.quantity(instrument, event.path("q").asText()));
+        event.put("M", true).put("p", Spelling.price(instrument, event.path("p").asString()))
+            .put("q", Spelling.quantity(instrument, event.path("q").asString()));
         if (name.endsWith("@aggTrade")) {
             // Trades are not aggregated: each one is published separately.
             event.put("e", "aggTrade").set("a", event.path("t"));

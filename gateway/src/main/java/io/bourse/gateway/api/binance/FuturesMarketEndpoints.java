@@ -1,7 +1,5 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.client.perpetual.Perpetual;
@@ -21,6 +19,8 @@ import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.database.MarkSeries;
 import io.bourse.persistence.query.FuturesHistory;
 import io.bourse.persistence.query.History;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

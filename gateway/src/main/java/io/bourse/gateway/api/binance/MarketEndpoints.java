@@ -1,7 +1,5 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.client.InstrumentRule;
 import io.bourse.engine.OrderRules;
@@ -20,6 +18,8 @@ import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.StoredOrders;
 import io.bourse.schema.InstrumentState;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -251,9 +251,9 @@ public final class MarketEndpoints {
     private List<JsonNode> newest(final Instrument instrument, final int limit) {
         final List<JsonNode> trades = new ArrayList<>();
         for (final JsonNode trade : Json.tree(marketData.trades(instrument.symbol(), limit, Long.MAX_VALUE))) {
-            trades.addFirst(((ObjectNode) trade).put("price", Spelling.price(instrument, trade.path("price").asText()))
-                .put("qty", Spelling.quantity(instrument, trade.path("qty").asText()))
-                .put("quoteQty", Spelling.padded(trade.path("quoteQty").asText(), instrument.quote().decimals())));
+            trades.addFirst(((ObjectNode) trade).put("price", Spelling.price(instrument, trade.path("price").asString()))
+                .put("qty", Spelling.quantity(instrument, trade.path("qty").asString()))
+                .put("quoteQty", Spelling.padded(trade.path("quoteQty").asString(), instrument.quote().decimals())));
         }
         return trades;
     }

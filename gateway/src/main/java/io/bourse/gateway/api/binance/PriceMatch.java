@@ -1,6 +1,5 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.transport.request.OrderField;
 import io.bourse.gateway.transport.request.RequestErrors;
@@ -9,6 +8,7 @@ import io.bourse.marketdata.MarketDataView;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.stream.Stream;
@@ -49,6 +49,6 @@ enum PriceMatch {
         if (levels.size() < level) {
             throw RequestErrors.of(ResultCode.NO_REFERENCE_PRICE);
         }
-        return instrument.parsePrice(levels.get(level - 1).get(0).asText());
+        return instrument.parsePrice(levels.get(level - 1).get(0).asString());
     }
 }

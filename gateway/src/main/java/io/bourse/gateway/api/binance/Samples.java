@@ -1,6 +1,5 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.gateway.trading.books.PublicBars;
@@ -9,6 +8,7 @@ import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.websocket.Sample;
 import io.bourse.marketdata.MarketDataView;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -93,8 +93,8 @@ final class Samples {
         final JsonNode bid = depth.path("bids").path(0);
         final JsonNode ask = depth.path("asks").path(0);
         return Json.object("u", depth.path("lastUpdateId"), "s", MarketEndpoints.symbol(instrument),
-            "b", bid.path(0).asText(Spelling.ZERO), "B", bid.path(1).asText(Spelling.ZERO),
-            "a", ask.path(0).asText(Spelling.ZERO), "A", ask.path(1).asText(Spelling.ZERO));
+            "b", bid.path(0).asString(Spelling.ZERO), "B", bid.path(1).asString(Spelling.ZERO),
+            "a", ask.path(0).asString(Spelling.ZERO), "A", ask.path(1).asString(Spelling.ZERO));
     }
 
     private Map<String, Object> average(final Instrument instrument) {

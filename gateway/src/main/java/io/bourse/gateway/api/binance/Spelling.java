@@ -1,9 +1,9 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 import java.util.concurrent.TimeUnit;
 
@@ -51,8 +51,8 @@ final class Spelling {
     /** Rewrites an array of price levels in place, and returns it. */
     static JsonNode levels(final Instrument instrument, final JsonNode levels) {
         for (final JsonNode level : levels) {
-            ((ArrayNode) level).set(0, price(instrument, level.get(0).asText()));
-            ((ArrayNode) level).set(1, quantity(instrument, level.get(1).asText()));
+            ((ArrayNode) level).set(0, price(instrument, level.get(0).asString()));
+            ((ArrayNode) level).set(1, quantity(instrument, level.get(1).asString()));
         }
         return levels;
     }

@@ -1,12 +1,12 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.History.KlineRow;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -33,7 +33,7 @@ final class Tickers {
 
     Map<String, Object> price(final Instrument instrument) {
         return Json.object("symbol", MarketEndpoints.symbol(instrument), "price",
-            Spelling.price(instrument, ticker(instrument).path("lastPrice").asText("0")));
+            Spelling.price(instrument, ticker(instrument).path("lastPrice").asString("0")));
     }
 
     Map<String, Object> best(final Instrument instrument) {
@@ -41,8 +41,8 @@ final class Tickers {
         final JsonNode bid = depth.path("bids").path(0);
         final JsonNode ask = depth.path("asks").path(0);
         return Json.object("symbol", MarketEndpoints.symbol(instrument),
-            "bidPrice", bid.path(0).asText(Spelling.ZERO), "bidQty", bid.path(1).asText(Spelling.ZERO),
-            "askPrice", ask.path(0).asText(Spelling.ZERO), "askQty", ask.path(1).asText(Spelling.ZERO));
+            "bidPrice", bid.path(0).asString(Spelling.ZERO), "bidQty", bid.path(1).asString(Spelling.ZERO),
+            "askPrice", ask.path(0).asString(Spelling.ZERO), "askQty", ask.path(1).asString(Spelling.ZERO));
     }
 
     /** The last 24 hours. */
@@ -52,7 +52,7 @@ final class Tickers {
         final Map<String, Object> answer = Json.object(
             "symbol", MarketEndpoints.symbol(instrument),
             "priceChange", ticker.path("priceChange"), "priceChangePercent", ticker.path("priceChangePercent"),
-            "weightedAvgPrice", average(ticker.path("quoteVolume").asText("0"), ticker.path("volume").asText("0"), "0"),
+            "weightedAvgPrice", average(ticker.path("quoteVolume").asString("0"), ticker.path("volume").asString("0"), "0"),
             "prevClosePrice", ticker.path("firstPrice"),
             "lastPrice", ticker.path("lastPrice"), "lastQty", ticker.path("lastQuantity"));
         answer.putAll(best(instrument));
@@ -96,7 +96,7 @@ final class Tickers {
 
     private static Map<String, Object> spelled(final Instrument instrument, final Map<String, Object> ticker) {
         ticker.replaceAll((name, value) -> {
-            final String text = value instanceof final JsonNode node ? node.asText("0") : value.toString();
+            final String text = value instanceof final JsonNode node ? node.asString("0") : value.toString();
             return name.endsWith("Price") || "priceChange".equals(name) ? Spelling.price(instrument, text) :
                 name.endsWith("Qty") || "volume".equals(name) ? Spelling.quantity(instrument, text) :
                 "quoteVolume".equals(name) ? Spelling.padded(text, instrument.quote().decimals()) : value;

@@ -1,12 +1,12 @@
 package io.bourse.gateway.api.rest;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.OrMissing;
 import io.bourse.gateway.transport.request.OrNull;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

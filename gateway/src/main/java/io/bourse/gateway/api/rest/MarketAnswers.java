@@ -1,10 +1,10 @@
 package io.bourse.gateway.api.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.bourse.client.Instrument;
 import io.bourse.persistence.query.History;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 import java.util.concurrent.TimeUnit;
 

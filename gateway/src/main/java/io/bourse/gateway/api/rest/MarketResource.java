@@ -1,8 +1,5 @@
 package io.bourse.gateway.api.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.api.rest.MarketAnswers.Bar;
 import io.bourse.gateway.api.rest.MarketAnswers.Book;
@@ -26,6 +23,9 @@ import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.StoredOrders;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -122,10 +122,10 @@ public final class MarketResource {
         final JsonNode tickers =
             Json.tree(isAll ? marketData.tickers() : '[' + marketData.ticker(instrument(call).symbol()) + ']');
         if (isAll && !CatalogueResource.wantsPerpetuals(call)) {
-            ((ArrayNode) tickers).removeIf(it -> catalogue.instrument(it.path("symbol").asText()).isPerpetual());
+            ((ArrayNode) tickers).removeIf(it -> catalogue.instrument(it.path("symbol").asString()).isPerpetual());
         }
         final List<Instrument> instruments =
-            tickers.findValuesAsText("symbol").stream().map(symbol -> catalogue.instrument(symbol)).toList();
+            tickers.findValuesAsString("symbol").stream().map(symbol -> catalogue.instrument(symbol)).toList();
         final List<long[]> best = marketData.bestPrices(instruments);
         for (int i = 0; i < instruments.size(); i++) {
             final Instrument instrument = instruments.get(i);

@@ -1,6 +1,5 @@
 package io.bourse.gateway.api.rest;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.transport.request.Json;
@@ -11,6 +10,7 @@ import io.bourse.gateway.transport.websocket.Sample;
 import io.bourse.gateway.transport.websocket.Streams;
 import io.bourse.gateway.transport.websocket.WebSocketSession;
 import io.bourse.marketdata.MarketDataView;
+import tools.jackson.databind.JsonNode;
 
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +95,7 @@ public final class NativeStreams implements Streams {
         final JsonNode bid = depth.path("bids").path(0);
         final JsonNode ask = depth.path("asks").path(0);
         return Json.object("e", BEST, "E", System.currentTimeMillis(), "u", depth.path("lastUpdateId"), "s", instrument.symbol(),
-            "b", bid.path(0).asText("0"), "B", bid.path(1).asText("0"),
-            "a", ask.path(0).asText("0"), "A", ask.path(1).asText("0"));
+            "b", bid.path(0).asString("0"), "B", bid.path(1).asString("0"),
+            "a", ask.path(0).asString("0"), "A", ask.path(1).asString("0"));
     }
 }

@@ -3,6 +3,7 @@ package io.bourse.gateway.business.reserves;
 import io.bourse.gateway.business.reserves.Round.Leaf;
 import io.bourse.gateway.business.reserves.Round.Node;
 import io.bourse.gateway.transport.request.Json;
+import tools.jackson.core.JacksonException;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -50,7 +51,7 @@ public final class ReservesFile implements AutoCloseable {
             }
             contents = Json.convert(
                 Json.tree(new String(read(offset, (int) (end - offset)).array(), StandardCharsets.UTF_8)), Contents.class);
-        } catch (final IOException | IllegalStateException | IllegalArgumentException damaged) {
+        } catch (final IOException | JacksonException damaged) {
             file.close();
             throw new IOException(path + " is no whole file of bourse reserves", damaged);
         }

@@ -1,8 +1,8 @@
 package io.bourse.gateway.business.users;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Row;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

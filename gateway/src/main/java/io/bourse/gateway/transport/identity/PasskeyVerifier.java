@@ -1,7 +1,5 @@
 package io.bourse.gateway.transport.identity;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.webauthn4j.WebAuthnManager;
 import com.webauthn4j.converter.AttestedCredentialDataConverter;
 import com.webauthn4j.converter.util.ObjectConverter;
@@ -30,6 +28,8 @@ import io.bourse.gateway.transport.request.AccessCode;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestError;
+import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import tools.jackson.databind.annotation.JsonNaming;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

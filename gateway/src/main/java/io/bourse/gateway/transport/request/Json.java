@@ -1,11 +1,13 @@
 package io.bourse.gateway.transport.request;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.util.RawValue;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.RawValue;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.Map;
 /** Writes JSON; {@link StrictJson} reads it. The component {@code userId} of a record is the field {@code user_id}. */
 public final class Json {
     private static final ObjectMapper MAPPER =
-        new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+        JsonMapper.builderWithJackson2Defaults().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
 
     private Json() {
     }
@@ -30,7 +32,10 @@ public final class Json {
 
     /** The fields that are written for a record. */
     public static List<BeanPropertyDefinition> properties(final Class<?> type) {
-        return MAPPER.getSerializationConfig().introspect(MAPPER.constructType(type)).findProperties();
+        final ClassIntrospector introspector = MAPPER.serializationConfig().classIntrospectorInstance();
+        final JavaType javaType = MAPPER.constructType(type);
+        return introspector.introspectForSerialization(javaType, introspector.introspectClassAnnotations(javaType))
+            .findProperties();
     }
 
     /** The fields of a map, a record or a tree as another type; fails for a field that the type lacks. */
@@ -45,29 +50,17 @@ public final class Json {
 
     /** Parses JSON that Bourse has written; {@link StrictJson} is for requests. */
     public static JsonNode tree(final String json) {
-        try {
-            return MAPPER.readTree(json);
-        } catch (final JsonProcessingException ex) {
-            throw new IllegalStateException("not JSON: " + json, ex);
-        }
+        return MAPPER.readTree(json);
     }
 
     /** Writes records, maps, lists, texts, numbers and flags as JSON. */
     public static byte[] bytes(final Object value) {
-        try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (final JsonProcessingException ex) {
-            throw new IllegalStateException("cannot write as JSON: " + value.getClass(), ex);
-        }
+        return MAPPER.writeValueAsBytes(value);
     }
 
     /** Writes records, maps, lists, texts, numbers and flags as JSON. */
     public static String text(final Object value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (final JsonProcessingException ex) {
-            throw new IllegalStateException("cannot write as JSON: " + value.getClass(), ex);
-        }
+        return MAPPER.writeValueAsString(value);
     }
 
     /** The fields of a record, with the names that they have in JSON. */

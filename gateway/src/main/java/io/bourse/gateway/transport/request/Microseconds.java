@@ -1,8 +1,8 @@
 package io.bourse.gateway.transport.request;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -58,6 +58,6 @@ public final class Microseconds {
     }
 
     private static boolean isTime(final ObjectNode object, final String name) {
-        return TIMES.matcher(name).matches() || "u".equals(name) && "outboundAccountPosition".equals(object.path("e").asText());
+        return TIMES.matcher(name).matches() || "u".equals(name) && "outboundAccountPosition".equals(object.path("e").asString());
     }
 }

@@ -1,14 +1,14 @@
 package io.bourse.gateway.transport.request;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
@@ -47,7 +47,7 @@ public final class StrictJson {
     }
 
     private static JsonFactory factory(final int textLengthMax) {
-        return JsonFactory.builder()
+        return JsonFactory.builderWithJackson2Defaults()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
                 .maxNestingDepth(DEPTH_MAX)
@@ -79,7 +79,7 @@ public final class StrictJson {
         if (text.isBlank()) {
             throw bad("The body is empty; a JSON object is expected.");
         }
-        try (JsonParser parser = factory.createParser(text)) {
+        try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw bad("The body must be a JSON object.");
             }
@@ -90,10 +90,8 @@ public final class StrictJson {
             return object;
         } catch (final StreamConstraintsException ex) {
             throw bad("The JSON exceeds a limit on depth, length or number of values.");
-        } catch (final JsonProcessingException ex) {
+        } catch (final JacksonException ex) {
             throw bad("Not well-formed JSON near line " + line(ex) + ", column " + column(ex) + ".");
-        } catch (final IOException ex) {
-            throw bad("The JSON cannot be read.");
         }
     }
 
@@ -113,9 +111,9 @@ public final class StrictJson {
         }
     }
 
-    private static Map<String, Object> readObject(final JsonParser parser) throws IOException {
+    private static Map<String, Object> readObject(final JsonParser parser) {
         final Map<String, Object> object = new LinkedHashMap<>();
-        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             final String name = checked(parser.currentName());
             parser.nextToken();
             object.put(name, readValue(parser));
@@ -123,7 +121,7 @@ public final class StrictJson {
         return object;
     }
 
-    private static List<Object> readArray(final JsonParser parser) throws IOException {
+    private static List<Object> readArray(final JsonParser parser) {
         final List<Object> array = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             array.add(readValue(parser));
@@ -131,10 +129,10 @@ public final class StrictJson {
         return array;
     }
 
-    private static Object readValue(final JsonParser parser) throws IOException {
+    private static Object readValue(final JsonParser parser) {
         return switch (parser.currentToken()) {
-            case VALUE_STRING -> checked(parser.getText());
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new NumberText(parser.getText());
+            case VALUE_STRING -> checked(parser.getString());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new NumberText(parser.getString());
             case VALUE_TRUE -> Boolean.TRUE;
             case VALUE_FALSE -> Boolean.FALSE;
             case VALUE_NULL -> null;
@@ -156,11 +154,11 @@ public final class StrictJson {
         return text;
     }
 
-    private static int line(final JsonProcessingException ex) {
+    private static int line(final JacksonException ex) {
         return ex.getLocation() == null ? 1 : ex.getLocation().getLineNr();
     }
 
-    private static int column(final JsonProcessingException ex) {
+    private static int column(final JacksonException ex) {
         return ex.getLocation() == null ? 1 : ex.getLocation().getColumnNr();
     }
 

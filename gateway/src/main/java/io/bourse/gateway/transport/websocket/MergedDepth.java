@@ -1,10 +1,10 @@
 package io.bourse.gateway.transport.websocket;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -73,14 +73,14 @@ final class MergedDepth implements PendingUpdates.Slot {
             }
             merged = next;
             stream = update.stream();
-        } catch (final JsonProcessingException | ClassCastException ex) {
+        } catch (final JacksonException | ClassCastException ex) {
             throw new IllegalStateException("not a depth update: " + update.data(), ex);
         }
     }
 
     private static void put(final JsonNode levels, final Map<String, String> quantityByPrice) {
         for (final JsonNode level : levels) {
-            quantityByPrice.put(level.get(0).asText(), level.get(1).asText());
+            quantityByPrice.put(level.get(0).asString(), level.get(1).asString());
         }
     }
 

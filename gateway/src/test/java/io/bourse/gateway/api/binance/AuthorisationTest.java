@@ -1,6 +1,5 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.Wiring;
@@ -10,6 +9,7 @@ import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +114,7 @@ class AuthorisationTest {
                 status < 500 && status != 429 && (status != 200 || !NOT_FOUND.contains(name));
         };
         if (!isRight || body.toString().matches("(?s).*\"(own)?" + SECRET + "[.\"].*") ||
-            body.findValuesAsText("orderId").contains("1")) {
+            body.findValuesAsString("orderId").contains("1")) {
             wrong.add(name + " by " + caller + ": " + status + ' ' + body);
         }
         count++;

@@ -1,10 +1,10 @@
 package io.bourse.gateway.api.binance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestErrors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,7 +21,7 @@ final class ErrorCodesTest {
             final JsonNode body = Json.tree(new String(answer.body(), StandardCharsets.UTF_8));
 
             assertEquals(List.of(503, -1007), List.of(answer.status(), body.get("code").asInt()));
-            assertTrue(body.get("msg").asText().contains("Unknown error, please check your request or try again later."));
+            assertTrue(body.get("msg").asString().contains("Unknown error, please check your request or try again later."));
         }
     }
 }

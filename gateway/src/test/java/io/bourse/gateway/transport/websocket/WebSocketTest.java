@@ -1,7 +1,5 @@
 package io.bourse.gateway.transport.websocket;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.gateway.Wiring;
 import io.bourse.gateway.api.rest.NativeStreams;
 import io.bourse.gateway.testing.LeakWatch;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -189,7 +189,7 @@ public class WebSocketTest {
     void shouldAnswerBadCommandsAndStayOpen(final String code, final String command) throws Exception {
         try (WebSocketClient client = new WebSocketClient(server.port())) {
             client.send(command);
-            assertEquals(code, client.awaitReply().path("error").path("code").asText());
+            assertEquals(code, client.awaitReply().path("error").path("code").asString());
             client.send("{\"method\":\"LIST\",\"id\":2}");
             assertEquals("{\"result\":[],\"id\":2}", client.awaitReply().toString());
         }
@@ -290,7 +290,7 @@ public class WebSocketTest {
                 final JsonNode data = JSON.readTree(readText(slow)).path("data");
                 assertEquals(last + 1, data.path("U").asLong());
                 last = data.path("u").asLong();
-                data.path("b").forEach(level -> levels.put(level.path(0).asText(), level.path(1).asText()));
+                data.path("b").forEach(level -> levels.put(level.path(0).asString(), level.path(1).asString()));
                 frames++;
             }
             assertTrue(frames < updates, "nothing was conflated");
@@ -365,7 +365,7 @@ public class WebSocketTest {
                 for (int last = 0; last < 200; frames++) {
                     final JsonNode update = client.awaitStream(kind + ".A_Q");
                     assertEquals(last + 1, update.path("U").asInt());
-                    update.path("b").forEach(level -> bids.put(level.get(0).asText(), level.get(1).asInt()));
+                    update.path("b").forEach(level -> bids.put(level.get(0).asString(), level.get(1).asInt()));
                     last = update.path("u").asInt();
                 }
                 assertTrue(frames < 100, frames + " frames");

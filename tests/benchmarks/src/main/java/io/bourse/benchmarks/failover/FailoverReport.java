@@ -1,12 +1,12 @@
 package io.bourse.benchmarks.failover;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.benchmarks.Median;
 import io.bourse.benchmarks.failover.FailoverRun.Sample;
 import io.bourse.benchmarks.pauses.Timeline;
 import io.bourse.client.rest.RestClient;
 import io.bourse.tools.load.Chart;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.bourse.benchmarks.makers;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.benchmarks.Median;
 import io.bourse.benchmarks.pauses.MeasuredExchange;
 import io.bourse.client.rest.RestClient;
@@ -15,6 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.IOException;
 import java.io.PrintWriter;

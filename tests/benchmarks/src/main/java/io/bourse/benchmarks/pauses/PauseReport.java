@@ -1,10 +1,10 @@
 package io.bourse.benchmarks.pauses;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.benchmarks.Median;
 import io.bourse.benchmarks.pauses.PauseRun.Sample;
 import io.bourse.client.rest.RestClient;
 import io.bourse.tools.load.Chart;
+import tools.jackson.databind.node.ObjectNode;
 
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.bourse.benchmarks.pauses;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoMarket;
@@ -10,6 +9,7 @@ import io.bourse.tools.load.LoadMarket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class PopulationTest {
             });
             growth.get();
             MeasuredExchange.await("three buyers have one lot each",
-                () -> "0.003".equals(visitor.get("/api/v1/perpetuals").json().findPath("open_interest").asText()));
+                () -> "0.003".equals(visitor.get("/api/v1/perpetuals").json().findPath("open_interest").asString()));
             final JsonNode book = visitor.get("/api/v1/depth?symbol=" + DemoMarket.PERPETUAL.symbol()).json();
             assertEquals("[]", book.path("bids").toString());
         }

@@ -1,7 +1,7 @@
 package io.bourse.simulator.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.web3j.crypto.Hash;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -187,24 +187,24 @@ public final class BitcoinNode extends Node<BitcoinNode.Tx, Map<String, BitcoinN
             case "getblockchaininfo" ->
                 Map.of("chain", "regtest", "initialblockdownload", false, "blocks", shownHeight(), "bestblockhash", tip);
             case "getbestblockhash" -> tip;
-            case "getblockheader" -> Map.of("time", blocks.get(heightOf(first.asText())).timeSeconds());
+            case "getblockheader" -> Map.of("time", blocks.get(heightOf(first.asString())).timeSeconds());
             case "getblockhash" -> hash(first.asInt());
-            case "getblock" -> block(heightOf(first.asText()), parameters.get(1).asInt() > 1);
-            case "getrawtransaction" -> shown(rewardOf(heightOf(parameters.get(2).asText())));
-            case "getmempoolentry" -> mempool.stream().filter(it -> it.id.equals(first.asText())).findFirst()
+            case "getblock" -> block(heightOf(first.asString()), parameters.get(1).asInt() > 1);
+            case "getrawtransaction" -> shown(rewardOf(heightOf(parameters.get(2).asString())));
+            case "getmempoolentry" -> mempool.stream().filter(it -> it.id.equals(first.asString())).findFirst()
                 .map(it -> Map.of("fees", Map.of("descendant", feeWithDescendants(it))))
                 .orElseThrow(() -> new Refusal(-5, "Transaction not in mempool"));
-            case "testmempoolaccept" -> List.of(verdict(made.get(first.get(0).asText())));
-            case "gettxout" -> unspent(first.asText() + ":" + parameters.get(1).asInt(), parameters.get(2).asBoolean());
-            case "validateaddress" -> LitecoinAddresses.spelling(first.asText())
+            case "testmempoolaccept" -> List.of(verdict(made.get(first.get(0).asString())));
+            case "gettxout" -> unspent(first.asString() + ":" + parameters.get(1).asInt(), parameters.get(2).asBoolean());
+            case "validateaddress" -> LitecoinAddresses.spelling(first.asString())
                 .map(shown -> Map.<String, Object>of("isvalid", true, "address", shown, "scriptPubKey", shown))
                 .orElse(Map.of("isvalid", false));
             case "getnetworkinfo" -> Map.of("incrementalfee", RELAY_RATE);
             case "getmempoolinfo" -> Map.of("mempoolminfee", RELAY_RATE);
             case "estimatesmartfee" -> Map.of("feerate", rate);
             case "createrawtransaction" -> create(first, parameters.get(1));
-            case "decoderawtransaction" -> Map.of("txid", first.asText());
-            case "sendrawtransaction" -> accept(made.get(first.asText()));
+            case "decoderawtransaction" -> Map.of("txid", first.asString());
+            case "sendrawtransaction" -> accept(made.get(first.asString()));
             default -> callWallet(method, parameters);
         };
     }
@@ -216,7 +216,7 @@ public final class BitcoinNode extends Node<BitcoinNode.Tx, Map<String, BitcoinN
                 return Map.of("unlocked_until", 0);
             }
             case "getaddressinfo" -> {
-                return Map.of("ismine", isMine(first.asText()));
+                return Map.of("ismine", isMine(first.asString()));
             }
             case "getnewaddress" -> {
                 require(givenKeyCount < knownKeyCount, -12, "Error: Keypool ran out, please call keypoolrefill first");
@@ -227,10 +227,10 @@ public final class BitcoinNode extends Node<BitcoinNode.Tx, Map<String, BitcoinN
                 return first.asInt() == 0 ? unconfirmedCoins() : coins(parameters.get(2));
             }
             case "signrawtransactionwithwallet" -> {
-                return sign(first.asText(), parameters.get(1));
+                return sign(first.asString(), parameters.get(1));
             }
             case "walletpassphrase" -> {
-                require(first.asText().equals(passphrase), -14, "Error: The wallet passphrase entered was incorrect.");
+                require(first.asString().equals(passphrase), -14, "Error: The wallet passphrase entered was incorrect.");
                 isUnlocked = true;
             }
             case "walletlock" -> isUnlocked = false;
@@ -249,10 +249,10 @@ public final class BitcoinNode extends Node<BitcoinNode.Tx, Map<String, BitcoinN
             final String address = LitecoinAddresses.spelling(output.getKey())
                 .orElseThrow(() -> new Refusal(-5, "Invalid Litecoin address: " + output.getKey()));
             require(paid.stream().noneMatch(other -> other.address.equals(address)), -8, "Invalid parameter, duplicated address");
-            paid.add(new Output(address, new BigDecimal(output.getValue().asText())));
+            paid.add(new Output(address, new BigDecimal(output.getValue().asString())));
         });
         final List<String> slots =
-            inputs.valueStream().map(it -> it.get("txid").asText() + ":" + it.get("vout").asInt()).toList();
+            inputs.valueStream().map(it -> it.get("txid").asString() + ":" + it.get("vout").asInt()).toList();
         final BigDecimal spent = sum(slots.stream().flatMap(slot -> Stream.ofNullable(state(shownHeight()).get(slot))));
         final Tx it = new Tx(Hash.sha3String(slots + " " + paid).substring(2), slots, paid, spent.subtract(sum(paid.stream())));
         made.putIfAbsent(it.id, it);
@@ -263,7 +263,7 @@ public final class BitcoinNode extends Node<BitcoinNode.Tx, Map<String, BitcoinN
         requireUnlocked();
         final boolean isComplete = unknownCoins.isEmpty()
             ? made.get(id).inputs.stream().map(state(shownHeight())::get).allMatch(coin -> coin != null && isMine(coin.address))
-            : isMine(unknownCoins.get(0).get("scriptPubKey").asText());
+            : isMine(unknownCoins.get(0).get("scriptPubKey").asString());
         return Map.of("hex", id, "complete", isComplete, "errors", List.of(Map.of("error", "Input not found or already spent")));
     }
 
@@ -306,7 +306,7 @@ public final class BitcoinNode extends Node<BitcoinNode.Tx, Map<String, BitcoinN
     }
 
     private List<Map<String, Object>> coins(final JsonNode addresses) {
-        final List<String> wanted = addresses.valueStream().map(JsonNode::asText).toList();
+        final List<String> wanted = addresses.valueStream().map(JsonNode::asString).toList();
         return state(shownHeight()).entrySet().stream().filter(coin -> wanted.contains(coin.getValue().address))
             .filter(coin -> !isSpentInMempool(coin.getKey())).map(coin -> coin(coin.getKey(), coin.getValue())).toList();
     }

@@ -1,10 +1,10 @@
 package io.bourse.simulator.chain;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.web3j.crypto.Hash;
 import org.web3j.crypto.SignedRawTransaction;
 import org.web3j.crypto.TransactionDecoder;
 import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -238,16 +238,16 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
             case "eth_syncing" -> false;
             case "eth_gasPrice" -> hex(baseFee);
             case "eth_getBlockByNumber" -> block(height(first), parameters.get(1).asBoolean());
-            case "eth_getBalance" -> hex(shownState(parameters.get(1)).balance(ETHER, spelling(first.asText())));
-            case "eth_getTransactionCount" -> hex(nonce(spelling(first.asText()), parameters.get(1)));
-            case "eth_call" -> read(spelling(first.get("to").asText()), first.get("data").asText(),
+            case "eth_getBalance" -> hex(shownState(parameters.get(1)).balance(ETHER, spelling(first.asString())));
+            case "eth_getTransactionCount" -> hex(nonce(spelling(first.asString()), parameters.get(1)));
+            case "eth_call" -> read(spelling(first.get("to").asString()), first.get("data").asString(),
                 shownState(parameters.get(1)));
             case "eth_estimateGas" -> hex(estimate(first));
-            case "eth_getTransactionReceipt" -> receipt(first.asText());
-            case "eth_getLogs" -> shown(heightOf(first.get("blockHash").asText())).stream().flatMap(it -> logs(it).stream())
+            case "eth_getTransactionReceipt" -> receipt(first.asString());
+            case "eth_getLogs" -> shown(heightOf(first.get("blockHash").asString())).stream().flatMap(it -> logs(it).stream())
                 .toList();
-            case "debug_traceBlockByHash" -> traces(heightOf(first.asText()));
-            case "eth_sendRawTransaction" -> accept(first.asText());
+            case "debug_traceBlockByHash" -> traces(heightOf(first.asString()));
+            case "eth_sendRawTransaction" -> accept(first.asString());
             default -> throw new Refusal(-32_601, "the method " + method + " does not exist/is not available");
         };
     }
@@ -305,9 +305,10 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
 
     private long estimate(final JsonNode message) {
         final State state = state(shownHeight());
-        final String from = spelling(message.get("from").asText());
+        final String from = spelling(message.get("from").asString());
         final Call call =
-            Call.of(message.get("to").asText(), Numeric.toBigInt(message.get("value").asText()), message.get("data").asText());
+            Call.of(message.get("to").asString(), Numeric.toBigInt(message.get("value").asString()),
+                message.get("data").asString());
         require(call.asset.equals(TOKEN) || state.balance(ETHER, from).compareTo(call.units) >= 0,
             "insufficient funds for transfer");
         if (reverts(state, call.asset, from, call.to, call.units)) {
@@ -335,7 +336,7 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
     }
 
     private long nonce(final String address, final JsonNode tag) {
-        if (!tag.asText().equals("pending")) {
+        if (!tag.asString().equals("pending")) {
             return shownState(tag).nonce(address);
         }
         final List<Long> waiting = mempool.stream().filter(it -> it.from.equals(address)).map(Tx::nonce).toList();
@@ -423,10 +424,10 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
     }
 
     private int height(final JsonNode tag) {
-        return switch (tag.asText()) {
+        return switch (tag.asString()) {
             case "latest" -> shownHeight();
             case "finalized" -> Math.min(shownHeight(), finalizedHeight());
-            default -> Integer.decode(tag.asText());
+            default -> Integer.decode(tag.asString());
         };
     }
 

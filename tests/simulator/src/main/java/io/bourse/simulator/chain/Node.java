@@ -1,12 +1,12 @@
 package io.bourse.simulator.chain;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import org.web3j.crypto.Hash;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ public abstract class Node<T extends Node.Transaction, S> {
     /** Reads and writes requests and responses. */
     public static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
         .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(Short.MAX_VALUE).build()).build())
-        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+        .configureForJackson2().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
 
     final List<Block<T, S>> blocks = new ArrayList<>();
     final List<T> mempool = new ArrayList<>();
@@ -106,7 +106,7 @@ public abstract class Node<T extends Node.Transaction, S> {
     public byte[] respond(final byte[] request) {
         try {
             final JsonNode json = JSON.readTree(request);
-            return JSON.writeValueAsBytes(result(json.get("method").asText(), json.path("params")));
+            return JSON.writeValueAsBytes(result(json.get("method").asString(), json.path("params")));
         } catch (final IOException malformed) {
             throw new UncheckedIOException(malformed);
         }

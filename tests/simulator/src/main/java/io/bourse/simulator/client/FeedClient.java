@@ -1,11 +1,11 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.simulator.host.Host;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.truth.Witness;
 import org.apache.commons.codec.digest.HmacAlgorithms;
 import org.apache.commons.codec.digest.HmacUtils;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.util.List;
@@ -59,8 +59,8 @@ public final class FeedClient {
             final HttpConnection.Response response = get(http, "/api/v1/admin/events?cursor=" + cursor + "&limit=" +
                 scheduler.pick(List.of(50, 10_000, 10_000)) + "&wait_ms=" + scheduler.pick(List.of(0, 0, 200)));
             witness.note("reads the feed at " + cursor + ": status " + response.status() + " " +
-                response.body().path("code").asText(response.body().path("events").size() + " events"));
-            if (response.body().path("code").asText().contains("CURSOR")) {
+                response.body().path("code").asString(response.body().path("events").size() + " events"));
+            if (response.body().path("code").asString().contains("CURSOR")) {
                 scheduler.trace().violation(host.name(), "The feed has rejected its own cursor: " + response.body());
             }
             if (response.status() != 200) {
@@ -84,18 +84,18 @@ public final class FeedClient {
         final int count = scheduler.chance(0.2) ? scheduler.random().nextInt(events.size() + 1) : events.size();
         for (int i = 0; i < count; i++) {
             check(events.get(i));
-            cursor = events.get(i).path("cursor").asText();
+            cursor = events.get(i).path("cursor").asString();
             handledCount++;
         }
         if (count == events.size()) {
-            cursor = page.path("cursor").asText();
+            cursor = page.path("cursor").asString();
         }
     }
 
     private void check(final JsonNode event) {
         final List<String> all = world.truth().feed();
         final String expected = handledCount < all.size() ? all.get(handledCount) : "no event";
-        if (!expected.equals(event.path("event_type").asText() + " " + event.path("event_sequence").asText())) {
+        if (!expected.equals(event.path("event_type").asString() + " " + event.path("event_sequence").asString())) {
             scheduler.trace().violation(host.name(), "The feed has " + event + " in place of " + expected + ".");
         }
     }

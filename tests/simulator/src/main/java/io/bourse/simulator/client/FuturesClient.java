@@ -1,6 +1,5 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.schema.MarginAction;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
@@ -12,6 +11,7 @@ import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import io.bourse.simulator.truth.ReportKind;
 import io.bourse.wire.OrderFlag;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.util.List;
@@ -72,7 +72,8 @@ public final class FuturesClient extends WebClient {
         final JsonNode orders = bodyOf(readOpenOrders(line));
         view.forgetOrders();
         orders.forEach(order -> view.onOrder(facts(order)));
-        view.onPosition(Market.lots(bodyOf(line.signed("GET", "/fapi/v2/positionRisk", timed())).at("/0/positionAmt").asText()));
+        view.onPosition(Market.lots(bodyOf(line.signed("GET", "/fapi/v2/positionRisk", timed())).at("/0/positionAmt")
+            .asString()));
         return this::onEvent;
     }
 
@@ -90,9 +91,9 @@ public final class FuturesClient extends WebClient {
         event.at("/a/P").forEach(position -> view.onPosition(Market.lots(text(position, "pa"))));
         if ("ORDER_TRADE_UPDATE".equals(text(event, "e"))) {
             final Facts told = facts(event.get("o"), "i", "S", "X", "p", "z");
-            if ("TRADE".equals(event.at("/o/x").asText())) {
+            if ("TRADE".equals(event.at("/o/x").asString())) {
                 told.with(Fact.REPORT, ReportKind.FILL).with(Fact.TRADE_ID, event.at("/o/t").asLong())
-                    .with(Fact.LAST_QUANTITY, Market.lots(event.at("/o/l").asText()));
+                    .with(Fact.LAST_QUANTITY, Market.lots(event.at("/o/l").asString()));
             }
             witness.onUnnumberedReport(told);
             view.onOrder(told);

@@ -1,9 +1,9 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.truth.Witness;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.simulator.client.WebClient.Outcome;
 import io.bourse.simulator.client.WebClient.Reply;
@@ -8,6 +7,7 @@ import io.bourse.simulator.truth.Attempts;
 import org.agrona.CloseHelper;
 import org.apache.commons.codec.digest.HmacAlgorithms;
 import org.apache.commons.codec.digest.HmacUtils;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -157,7 +157,7 @@ final class Line implements AutoCloseable {
 
     /** Only the code OUTCOME_UNKNOWN leaves the outcome open. */
     private Reply v1Reply(final HttpConnection.Response response, final long sentNs) {
-        final String code = response.body().path("code").asText();
+        final String code = response.body().path("code").asString();
         final Outcome failure = "OUTCOME_UNKNOWN".equals(code) ? Outcome.UNKNOWN : Outcome.FAILURE;
         if (response.status() >= SERVER_ERROR) {
             close();

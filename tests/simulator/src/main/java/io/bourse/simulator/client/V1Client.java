@@ -1,6 +1,5 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.gateway.transport.request.OrderField;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
@@ -13,6 +12,7 @@ import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import io.bourse.simulator.truth.ReportKind;
 import io.bourse.wire.OrderLabel;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class V1Client extends WebClient {
         }
         readBalances(line);
         view.onPosition(Market.lots(bodyOf(line.v1("GET", "/futures/account", null)).at("/positions/0/position_quantity")
-            .asText("0")));
+            .asString("0")));
         return message -> onMessage(message.path("data"));
     }
 
@@ -171,7 +171,7 @@ public final class V1Client extends WebClient {
         if ("balance".equals(text(data, "e"))) {
             view.onBalance(text(data, "asset"), text(data, "available"), text(data, "locked"));
         } else if (data.has("position_after")) {
-            view.onPosition(Market.lots(data.at("/position_after/position_quantity").asText()));
+            view.onPosition(Market.lots(data.at("/position_after/position_quantity").asString()));
         } else if (data.has("report_number")) {
             final Facts told = report(data);
             witness.onReport(number(data, "report_number"), told);
@@ -299,7 +299,7 @@ public final class V1Client extends WebClient {
             return reply;
         }
         final JsonNode part = reply.body().get("orders").get(index);
-        final String code = part.path("code").asText();
+        final String code = part.path("code").asString();
         final Outcome failure = "OUTCOME_UNKNOWN".equals(code) ? Outcome.UNKNOWN : Outcome.FAILURE;
         return reply.part(code.isEmpty() ? Outcome.SUCCESS : failure, code, part);
     }

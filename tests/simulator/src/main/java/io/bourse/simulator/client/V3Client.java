@@ -1,6 +1,5 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.gateway.transport.request.OrderField;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
@@ -13,6 +12,7 @@ import io.bourse.simulator.client.WebClient.Reply;
 import io.bourse.simulator.truth.Attempts;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.util.List;

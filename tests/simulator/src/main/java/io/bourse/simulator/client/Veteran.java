@@ -1,6 +1,5 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.trading.Query;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
@@ -19,6 +18,7 @@ import quickfix.field.MsgType;
 import quickfix.field.SecurityStatusReqID;
 import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.util.HashSet;
@@ -200,7 +200,7 @@ public final class Veteran extends ModelClient {
     }
 
     private static String listenKey(final Line line) throws IOException {
-        return WebClient.bodyOf(line.keyed("POST", "/api/v3/userDataStream")).get("listenKey").asText();
+        return WebClient.bodyOf(line.keyed("POST", "/api/v3/userDataStream")).get("listenKey").asString();
     }
 
     private List<Long> quotedPrices() {

@@ -1,10 +1,10 @@
 package io.bourse.simulator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.bourse.simulator.truth.Attempts;
 import io.bourse.simulator.truth.Book;
 import io.bourse.simulator.truth.Facts;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -153,7 +153,7 @@ abstract class WebClient extends ModelClient {
 
     /** The value of a field as text; null if it is missing or null. */
     static String text(final JsonNode object, final String name) {
-        return object.hasNonNull(name) ? object.get(name).asText() : null;
+        return object.hasNonNull(name) ? object.get(name).asString() : null;
     }
 
     /** The value of a field as a number; null if it is missing or null. */
@@ -230,8 +230,9 @@ abstract class WebClient extends ModelClient {
     }
 
     private void apply(final Market market, final Book book, final Depth update) {
-        update.bids.forEach(level -> book.put(true, Market.ticks(level.get(0).asText()), Market.lots(level.get(1).asText())));
-        update.asks.forEach(level -> book.put(false, Market.ticks(level.get(0).asText()), Market.lots(level.get(1).asText())));
+        update.bids.forEach(level -> book.put(true, Market.ticks(level.get(0).asString()), Market.lots(level.get(1).asString())));
+        update.asks.forEach(level ->
+            book.put(false, Market.ticks(level.get(0).asString()), Market.lots(level.get(1).asString())));
         witness.onBook(market.id(), update.lastId, book);
     }
 

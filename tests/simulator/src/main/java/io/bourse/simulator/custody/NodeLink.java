@@ -45,7 +45,7 @@ final class NodeLink {
 
     Reply send(final byte[] request) throws IOException {
         scheduler.running().sleep(2 * Network.latencyNs(scheduler));
-        final String method = Node.JSON.readTree(request).get("method").asText();
+        final String method = Node.JSON.readTree(request).get("method").asString();
         scheduler.trace().note("node", () -> "asks " + new String(request, StandardCharsets.UTF_8));
         final Supplier<Reply> usual = () -> new Reply(200, node.respond(request));
         return switch (condition) {
