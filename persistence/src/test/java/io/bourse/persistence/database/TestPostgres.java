@@ -12,29 +12,37 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A PostgreSQL server with production durability settings. It creates fresh, migrated databases on request. */
+/** A PostgreSQL server that creates fresh, migrated databases on request. */
 public final class TestPostgres {
     private static final AtomicInteger DATABASE = new AtomicInteger();
     private static TestPostgres shared;
 
     private final EmbeddedPostgres server;
 
-    private TestPostgres() throws IOException {
-        server = builder().setPort(FreePorts.tcp()).start();
+    private TestPostgres(final EmbeddedPostgres.Builder builder) throws IOException {
+        server = builder.setPort(FreePorts.tcp()).start();
         Migrations.run(of("template1"));
     }
 
-    /** Returns the server shared by all tests in this JVM. */
+    /**
+     * Returns the server shared by all tests in this JVM. It syncs nothing, because deleting the synced files of a hundred
+     * databases can take longer than Maven waits for the JVM to end.
+     */
     public static synchronized TestPostgres shared() throws IOException {
         if (shared == null) {
-            shared = new TestPostgres();
+            shared = new TestPostgres(builder());
         }
         return shared;
     }
 
+    /** Starts a server with the durability of production, which ends with this JVM. */
+    public static TestPostgres durable() throws IOException {
+        return new TestPostgres(durableBuilder());
+    }
+
     /** A server of its own, for tests that stop it. */
     public static EmbeddedPostgres start(final Path folder, final int port) throws IOException {
-        return builder().setDataDirectory(folder).setCleanDataDirectory(false).setPort(port).start();
+        return durableBuilder().setDataDirectory(folder).setCleanDataDirectory(false).setPort(port).start();
     }
 
     public static Postgres of(final EmbeddedPostgres server) {
@@ -93,9 +101,12 @@ public final class TestPostgres {
     }
 
     private static EmbeddedPostgres.Builder builder() {
-        return EmbeddedPostgres.builder()
-            // A test that kills it must leave nothing in /dev/shm.
-            .setServerConfig("dynamic_shared_memory_type", "mmap")
+        // A test that kills it must leave nothing in /dev/shm.
+        return EmbeddedPostgres.builder().setServerConfig("dynamic_shared_memory_type", "mmap");
+    }
+
+    private static EmbeddedPostgres.Builder durableBuilder() {
+        return builder()
             .setServerConfig("fsync", "on")
             .setServerConfig("synchronous_commit", "on")
             .setServerConfig("full_page_writes", "on");

@@ -45,7 +45,7 @@ final class WriteRate {
     static Result measure(final int events) throws SQLException, IOException {
         final EventLog log = new EventLog();
         final SimulatedMarket market = new SimulatedMarket(log, Seeds.seed(), ACCOUNTS);
-        final Postgres database = TestPostgres.shared().newDatabase();
+        final Postgres database = TestPostgres.durable().newDatabase();
         final PersistenceAgent agent = new PersistenceAgent(
             () -> database.open("rate"), log::open, SystemNanoClock.INSTANCE, BATCH_EVENTS, COMMIT_INTERVAL_NS,
             Layout.LOCK_KEY);
