@@ -193,7 +193,7 @@ public final class LocalCluster {
     }
 
     /** Like {@link #leader}, but ignores a member that was killed: until it has restarted, its counters are stale. */
-    public Optional<Integer> leaderOtherThan(final int killed) {
+    private Optional<Integer> leaderOtherThan(final int killed) {
         return IntStream.range(0, folder.members().orElse(0)).boxed().filter(i -> i != killed && isLeader(i)).findFirst();
     }
 

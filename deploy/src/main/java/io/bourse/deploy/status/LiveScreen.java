@@ -6,7 +6,6 @@ import java.util.List;
 
 /** Repeatedly redraws a block of lines in a terminal. The last version remains visible. */
 public final class LiveScreen {
-    private static final String BARS = " ▁▂▃▄▅▆▇█";
     /** Disables line wrapping: a line wider than the terminal must stay one line. */
     private static final String NO_WRAP = "\033[?7l";
     private static final String WRAP = "\033[?7h";
@@ -36,10 +35,5 @@ public final class LiveScreen {
         out.print(text.append(CLEAR_BELOW).append(WRAP));
         out.flush();
         height = lines.size();
-    }
-
-    /** Returns a bar character for a value from 0 to 1. Only 0 is blank. */
-    public static char bar(final double share) {
-        return BARS.charAt((int) Math.ceil(Math.clamp(share, 0, 1) * (BARS.length() - 1)));
     }
 }

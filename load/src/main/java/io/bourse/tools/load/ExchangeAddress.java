@@ -93,7 +93,7 @@ public record ExchangeAddress(Path dataFolder, JsonNode json) {
     }
 
     /** Opens a new connection to the PostgreSQL of the exchange. */
-    Connection connectToPostgres() throws IOException, SQLException {
+    public Connection connectToPostgres() throws IOException, SQLException {
         final JsonNode passwordFile = json.path("postgresPasswordFile");
         final String password = passwordFile.isString() ? Files.readString(Path.of(passwordFile.asString())).strip() : null;
         return DriverManager.getConnection(text("postgresUrl"), text("postgresUser"), password);

@@ -22,9 +22,8 @@ public final class LoadGenerator {
          * @param dueNs      scheduled time of the request, as {@link System#nanoTime}
          * @param answeredNs arrival of the answer, as {@link System#nanoTime}
          * @param isAccepted false if the request was rejected
-         * @param orderId    id of the order if it now rests in the book; otherwise 0
          */
-        void onAnswer(long dueNs, long answeredNs, boolean isAccepted, long orderId);
+        void onAnswer(long dueNs, long answeredNs, boolean isAccepted);
     }
 
     /** Maximum number of pending requests; a power of two. An open loop that reaches it waits. */
@@ -60,7 +59,7 @@ public final class LoadGenerator {
 
     /** Creates a generator. The caller must close the client. */
     public LoadGenerator(final LoadClient client, final RequestMix mix) {
-        this(client, mix, (dueNs, answeredNs, isAccepted, orderId) -> { });
+        this(client, mix, (dueNs, answeredNs, isAccepted) -> { });
     }
 
     /** Creates a generator with an observer of the answers. */
@@ -189,7 +188,7 @@ public final class LoadGenerator {
         }
         answered++;
         accepted += isAccepted ? 1 : 0;
-        observer.onAnswer(beginNs[slot], lastAnswerNs, isAccepted, orderId);
+        observer.onAnswer(beginNs[slot], lastAnswerNs, isAccepted);
         if (orderId != 0 && isNewOrder[slot]) {
             mix.onResting(accounts[slot], orderId);
         }

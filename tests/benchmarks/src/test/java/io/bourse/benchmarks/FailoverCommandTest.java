@@ -35,7 +35,9 @@ final class FailoverCommandTest {
         final Path plot = folder.resolve("failover.svg");
         assertEquals(0, run("failover", "--runs=1", "--json", "--script=../../bourse", "--plot=" + plot), out::toString);
 
-        final JsonNode events = new ObjectMapper().readTree(out.toString()).path("events");
+        final JsonNode report = new ObjectMapper().readTree(out.toString());
+        assertTrue(report.at("/orders/acknowledged").asInt() > 1_000, report::toString);
+        final JsonNode events = report.path("events");
         for (final String crash : new String[] {"kill", "silence"}) {
             assertTrue(events.path(crash).at("/current/slowestMs").asDouble() > 540, events::toString);
         }

@@ -8,8 +8,9 @@ import picocli.CommandLine.Spec;
 /** Demonstrations. Each starts its own exchange and removes it afterwards. */
 @Command(
     name = "demo", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND",
-    subcommands = {FailoverCommand.class, LiquidationCommand.class, WalletDemoCommand.class},
-    description = "Demonstrations that start an exchange of their own and remove it again.")
+    subcommands = {LiquidationCommand.class, WalletDemoCommand.class},
+    description = "Demonstrations that start an exchange of their own and remove it again. In a source tree, demo failover "
+        + "is a short run of bench failover.")
 public final class DemoCommand implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;

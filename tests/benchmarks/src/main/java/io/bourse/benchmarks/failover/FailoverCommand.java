@@ -27,7 +27,8 @@ import java.util.concurrent.TimeUnit;
     name = "failover", mixinStandardHelpOptions = true,
     description = "Sends 1,000 requests/s to three members and two gateways: quotes through the Java client and FIX, and signed "
         + "REST orders. It reports the slowest request, the failed requests and the cancelled quotes while the leader is "
-        + "stopped, killed or silent, and while all members and gateways restart in turn.")
+        + "stopped, killed or silent, and while all members and gateways restart in turn. The exit code is 1 if an "
+        + "acknowledged REST order is lost or doubled in PostgreSQL.")
 public final class FailoverCommand implements Callable<Integer> {
     private static final int RUNS_MAX = 9;
     private static final int WARM_UP_SECONDS_MAX = 600;
@@ -76,8 +77,9 @@ public final class FailoverCommand implements Callable<Integer> {
         }
         if (plot != null) {
             Files.writeString(plot, report.svg());
+            progress.step("the chart is in " + plot);
         }
-        return 0;
+        return current.orders().areRight() ? 0 : 1;
     }
 
     private Series measure(final Path measured, final Progress progress) throws IOException, InterruptedException {
@@ -92,7 +94,7 @@ public final class FailoverCommand implements Callable<Integer> {
                         samples.add(run.measure(event));
                     }
                 }
-                return new Series(name, samples, run.timeline());
+                return new Series(name, samples, run.timeline(), run.finish());
             }
         }
     }

@@ -19,7 +19,7 @@ record FailoverReport(Series current, Optional<Series> release) {
     private static final int POINTS_MAX = 600;
 
     /** The samples of one exchange. */
-    record Series(String name, List<Sample> samples, Timeline timeline) {
+    record Series(String name, List<Sample> samples, Timeline timeline, StoredOrders orders) {
         private List<Sample> of(final FailoverEvent event) {
             return samples.stream().filter(sample -> sample.event() == event).toList();
         }
@@ -55,6 +55,7 @@ record FailoverReport(Series current, Optional<Series> release) {
     ObjectNode json() {
         final ObjectNode json = RestClient.JSON.createObjectNode().put("requestsPerSecond", FailoverRun.RATE);
         release.ifPresent(series -> json.put("release", series.name()));
+        json.set("orders", RestClient.JSON.valueToTree(current.orders()));
         final ObjectNode events = json.putObject("events");
         for (final FailoverEvent event : current.samples().stream().map(Sample::event).distinct().toList()) {
             final ObjectNode row = events.putObject(event.text());
@@ -78,6 +79,7 @@ record FailoverReport(Series current, Optional<Series> release) {
             printRow(out, name, current.name(), row.path("current"), ratio);
             release.ifPresent(series -> printRow(out, "", series.name(), row.path("release"), ""));
         });
+        out.printf("%n%s%n", current.orders());
         out.flush();
     }
 

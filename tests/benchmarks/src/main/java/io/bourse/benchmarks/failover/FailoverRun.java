@@ -9,6 +9,7 @@ import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.RoleProcess;
+import io.bourse.tools.load.ExchangeAddress;
 import io.bourse.tools.load.LoadMarket;
 
 import java.io.IOException;
@@ -33,6 +34,7 @@ final class FailoverRun implements AutoCloseable {
     private static final long NOTED_WAIT_MS = 1_000;
 
     private final List<SteadyClient> clients = new ArrayList<>();
+    private final List<RestTaker> takers = new ArrayList<>();
     private final Timeline timeline = new Timeline(System.nanoTime());
     private final MeasuredExchange exchange;
     private final Settings settings;
@@ -63,8 +65,9 @@ final class FailoverRun implements AutoCloseable {
                 order.stream().map(settings::fixAddress).toList(), makers[1], new Quote(market), QUOTES_PER_SECOND, timeline));
         }
         for (final RestClient taker : market.newUsers(TAKERS)) {
-            clients.add(new RestTaker(balancer, taker, market, TAKES_PER_SECOND, timeline));
+            takers.add(new RestTaker(balancer, taker, market, TAKES_PER_SECOND, timeline));
         }
+        clients.addAll(takers);
         clients.forEach(SteadyClient::start);
         Thread.sleep(3 * warmUpMs);
     }
@@ -95,6 +98,14 @@ final class FailoverRun implements AutoCloseable {
             startAgain(leader);
         }
         return sample;
+    }
+
+    /** Ends the trading, and looks up the orders of the takers. */
+    StoredOrders finish() throws IOException {
+        clients.forEach(SteadyClient::close);
+        takers.forEach(SteadyClient::awaitEnd);
+        exchange.awaitSettled();
+        return StoredOrders.of(ExchangeAddress.of(exchange.folder().root()), takers);
     }
 
     @Override

@@ -7,11 +7,14 @@ import io.bourse.tools.load.LoadMarket;
 
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /** A customer who buys from the makers and sells to them in turn, with one signed REST request at a time. */
 final class RestTaker extends SteadyClient {
+    private final List<String> acknowledgedIds = new ArrayList<>();
     private final LoadBalancer balancer;
     private final RestClient user;
     private final LoadMarket market;
@@ -25,6 +28,15 @@ final class RestTaker extends SteadyClient {
         this.market = market;
     }
 
+    String userId() {
+        return user.userId();
+    }
+
+    /** The client order ids of its acknowledged orders. Read them only after {@link #awaitEnd}. */
+    List<String> acknowledgedIds() {
+        return acknowledgedIds;
+    }
+
     @Override
     void run() {
         for (long number = 0; !isClosed(); number++) {
@@ -33,8 +45,15 @@ final class RestTaker extends SteadyClient {
             }
             final long dueNs = takeDueNs();
             final boolean isAccepted = trade(number);
+            if (isAccepted) {
+                acknowledgedIds.add(clientOrderId(number));
+            }
             onResponse(dueNs, isAccepted);
         }
+    }
+
+    private static String clientOrderId(final long number) {
+        return "t" + number;
     }
 
     /** A load balancer tries the other gateway only if the request cannot have reached the first one. */
@@ -42,7 +61,8 @@ final class RestTaker extends SteadyClient {
         final Instrument instrument = market.instrument();
         final boolean isBuy = number % 2 == 0;
         final Map<String, String> order = Map.of("market", instrument.symbol(), "side", isBuy ? "BUY" : "SELL",
-            "time_in_force", "IOC", "quantity", instrument.quantityText(market.unitLots()), "client_order_id", "t" + number,
+            "time_in_force", "IOC", "quantity", instrument.quantityText(market.unitLots()),
+            "client_order_id", clientOrderId(number),
             "price", instrument.priceText(market.middleTicks() + (isBuy ? Quote.REACH_TICKS : -Quote.REACH_TICKS)));
         for (long attempt = number; attempt <= number + 1; attempt++) {
             try {

@@ -1,5 +1,6 @@
 package io.bourse.benchmarks.failover;
 
+import io.bourse.benchmarks.pauses.MeasuredExchange;
 import io.bourse.tools.load.LoadException;
 import io.bourse.tools.load.LoadGenerator;
 
@@ -49,6 +50,11 @@ abstract class SteadyClient implements AutoCloseable {
         isClosed = true;
     }
 
+    /** Waits for the last response after {@link #close}. */
+    final void awaitEnd() {
+        MeasuredExchange.await("a client has ended", () -> !thread.isAlive());
+    }
+
     final boolean isClosed() {
         return isClosed;
     }
@@ -65,7 +71,7 @@ abstract class SteadyClient implements AutoCloseable {
     }
 
     final void onResponse(final long dueNs, final boolean isAccepted) {
-        observer.onAnswer(dueNs, System.nanoTime(), isAccepted, 0);
+        observer.onAnswer(dueNs, System.nanoTime(), isAccepted);
         answeredDueNs = dueNs;
     }
 
