@@ -117,12 +117,8 @@ public final class WebSocketClient implements AutoCloseable {
         public CompletionStage<?> onText(final WebSocket webSocket, final CharSequence data, final boolean last) {
             text.append(data);
             if (last) {
-                try {
-                    final JsonNode message = JSON.readTree(text.toString());
-                    queue(message.path("stream").asString(REPLY)).add(message);
-                } catch (final IOException ex) {
-                    throw new IllegalStateException("not JSON: " + text, ex);
-                }
+                final JsonNode message = JSON.readTree(text.toString());
+                queue(message.path("stream").asString(REPLY)).add(message);
                 text.setLength(0);
             }
             webSocket.request(1);
