@@ -125,7 +125,7 @@
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-market-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-gateway</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.bourse</groupId><artifactId>bourse-tools</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-load</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-wallet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-index</artifactId><version>${project.version}</version></dependency>
       <dependency>

@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.13.0</version></parent>
-  <artifactId>bourse-tools</artifactId>
+  <artifactId>bourse-load</artifactId>
   <name>Bourse: load generator and replay of order flows</name>
 
   <dependencies>

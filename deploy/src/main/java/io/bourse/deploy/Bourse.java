@@ -19,7 +19,7 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.recovery.members.SnapshotCommand;
 import io.bourse.deploy.status.StatusCommand;
 import io.bourse.deploy.status.TopCommand;
-import io.bourse.tools.load.LoadCommand;
+import io.bourse.load.LoadCommand;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

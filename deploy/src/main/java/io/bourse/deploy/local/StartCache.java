@@ -8,7 +8,7 @@ import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.servers.Servers;
 import io.bourse.deploy.status.StatusCommand;
-import io.bourse.tools.load.LoadCommand;
+import io.bourse.load.LoadCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;

@@ -13,8 +13,8 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.gateway.Gateway;
 import io.bourse.gateway.GatewayOptions;
+import io.bourse.load.MixedLoad;
 import io.bourse.node.ClusterNode;
-import io.bourse.tools.load.MixedLoad;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import static io.bourse.tools.load.LoadAccounts.require;
+import static io.bourse.load.LoadAccounts.require;
 
 /** The market and the users of a scratch exchange. */
 final class ScratchMarket {

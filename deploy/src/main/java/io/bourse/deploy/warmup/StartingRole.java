@@ -11,9 +11,9 @@ import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.gateway.GatewayOptions;
 import io.bourse.gateway.OtherGateways;
+import io.bourse.load.MixedLoad.Flow;
 import io.bourse.node.ClusterNode;
 import io.bourse.node.NodeOptions;
-import io.bourse.tools.load.MixedLoad.Flow;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.bourse.deploy.warmup;
 
 import io.bourse.deploy.process.Processes;
-import io.bourse.tools.load.MixedLoad;
+import io.bourse.load.MixedLoad;
 import io.micrometer.core.instrument.Metrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

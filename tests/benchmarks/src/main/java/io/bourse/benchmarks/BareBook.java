@@ -5,7 +5,7 @@ import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.OrderBooks;
 import io.bourse.engine.book.Side;
 import io.bourse.engine.collection.Hashing;
-import io.bourse.tools.load.BookReports;
+import io.bourse.load.BookReports;
 
 /**
  * The production order book of one instrument with the production pool and order index, but without the rest of the

@@ -4,7 +4,7 @@ import io.bourse.benchmarks.failover.FailoverCommand;
 import io.bourse.benchmarks.makers.MakersCommand;
 import io.bourse.benchmarks.pauses.PausesCommand;
 import io.bourse.client.orderflow.OrderFlowException;
-import io.bourse.tools.load.LoadException;
+import io.bourse.load.LoadException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;

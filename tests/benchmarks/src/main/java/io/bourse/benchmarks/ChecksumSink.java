@@ -1,6 +1,6 @@
 package io.bourse.benchmarks;
 
-import io.bourse.tools.load.BookReports;
+import io.bourse.load.BookReports;
 
 /** Computes an order-dependent checksum over all fields of all reports. It is fast enough for timed runs. */
 final class ChecksumSink implements BookReports {

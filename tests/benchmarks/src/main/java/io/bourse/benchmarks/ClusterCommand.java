@@ -2,7 +2,7 @@ package io.bourse.benchmarks;
 
 import io.bourse.benchmarks.ClusterMeasurement.Results;
 import io.bourse.deploy.local.StartCache;
-import io.bourse.tools.load.LoadGenerator;
+import io.bourse.load.LoadGenerator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -3,9 +3,9 @@ package io.bourse.benchmarks;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
 import io.bourse.client.rest.EventFeedClient;
 import io.bourse.client.rest.RestClient;
-import io.bourse.tools.load.ExchangeAddress;
-import io.bourse.tools.load.LoadGenerator;
-import io.bourse.tools.load.LoadResult;
+import io.bourse.load.ExchangeAddress;
+import io.bourse.load.LoadGenerator;
+import io.bourse.load.LoadResult;
 import org.HdrHistogram.Histogram;
 import tools.jackson.databind.JsonNode;
 

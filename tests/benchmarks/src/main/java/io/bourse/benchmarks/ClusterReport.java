@@ -2,7 +2,7 @@ package io.bourse.benchmarks;
 
 import io.bourse.benchmarks.ClusterMeasurement.Results;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
-import io.bourse.tools.load.PercentilePlot;
+import io.bourse.load.PercentilePlot;
 import org.HdrHistogram.Histogram;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.JsonNodeFactory;

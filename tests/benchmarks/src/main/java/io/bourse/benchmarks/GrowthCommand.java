@@ -1,6 +1,6 @@
 package io.bourse.benchmarks;
 
-import io.bourse.tools.load.Chart;
+import io.bourse.load.Chart;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
-import io.bourse.tools.load.CanonicalText;
+import io.bourse.load.CanonicalText;
 
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.bourse.benchmarks;
 
-import io.bourse.tools.load.BookReports;
+import io.bourse.load.BookReports;
 
 import java.util.concurrent.locks.LockSupport;
 

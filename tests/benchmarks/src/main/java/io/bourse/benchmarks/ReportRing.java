@@ -1,6 +1,6 @@
 package io.bourse.benchmarks;
 
-import io.bourse.tools.load.BookReports;
+import io.bourse.load.BookReports;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,8 +1,8 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
-import io.bourse.tools.load.BookReports;
-import io.bourse.tools.load.OracleBook;
+import io.bourse.load.BookReports;
+import io.bourse.load.OracleBook;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

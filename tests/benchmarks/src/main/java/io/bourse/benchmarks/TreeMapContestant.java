@@ -1,7 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
-import io.bourse.tools.load.OracleBook;
+import io.bourse.load.OracleBook;
 
 /** A textbook order book made of JDK collections. */
 final class TreeMapContestant implements Contestant {

@@ -1,8 +1,8 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
+import io.bourse.load.CanonicalText;
 import io.bourse.testing.Seeds;
-import io.bourse.tools.load.CanonicalText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,12 +1,12 @@
 package io.bourse.system;
 
-import io.bourse.tools.load.Chart;
+import io.bourse.load.Chart;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-import static io.bourse.tools.load.Chart.escape;
+import static io.bourse.load.Chart.escape;
 
 /**
  * A self-contained HTML page about one run: acknowledgements per second, faults and leaders. It has no scripts and no

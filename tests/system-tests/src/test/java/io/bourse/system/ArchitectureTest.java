@@ -58,7 +58,7 @@ final class ArchitectureTest {
     private static final String GATEWAY = "io.bourse.gateway..";
     private static final String MARKET_DATA = "io.bourse.marketdata..";
     private static final String PERSISTENCE = "io.bourse.persistence..";
-    private static final String TOOLS = "io.bourse.tools..";
+    private static final String LOAD = "io.bourse.load..";
     private static final String WALLET = "io.bourse.wallet..";
     private static final String DEPLOY = "io.bourse.deploy..";
 
@@ -76,7 +76,7 @@ final class ArchitectureTest {
             .withImportOption(location -> !location.contains("/io/bourse/simulator/"))
             .withImportOption(location -> !location.contains("/io/bourse/system/")).importPackages("io.bourse");
         for (final String name : List.of("engine", "accounts", "service", "node", "wire", "client", "gateway", "marketdata",
-            "persistence", "wallet", "tools", "deploy")) {
+            "persistence", "wallet", "load", "deploy")) {
             assertTrue(exchange.stream().anyMatch(type -> type.getPackageName().startsWith("io.bourse." + name)),
                 "no class of io.bourse." + name + " was read: the rules would hold of nothing");
         }
@@ -146,13 +146,13 @@ final class ArchitectureTest {
     @Test
     void shouldLetOnlyTheSchemaBeKnownByAll() {
         check(noClasses().that().resideInAnyPackage(WIRE, CONFIG, SCHEMA, TRADING).should().dependOnClassesThat()
-            .resideInAnyPackage(CLIENT, ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY));
+            .resideInAnyPackage(CLIENT, ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, LOAD, DEPLOY));
     }
 
     @Test
     void shouldLetTheClientKnowOnlyTheSchema() {
         check(noClasses().that().resideInAPackage(CLIENT).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY));
+            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, LOAD, DEPLOY));
     }
 
     @Test
@@ -165,29 +165,29 @@ final class ArchitectureTest {
     @Test
     void shouldLetTheClusterNodeKnowOnlyTheSchema() {
         check(noClasses().that().resideInAnyPackage(ENGINE, SERVICE, NODE).should().dependOnClassesThat().resideInAnyPackage(
-            CLIENT, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY));
+            CLIENT, GATEWAY, MARKET_DATA, PERSISTENCE, LOAD, DEPLOY));
         check(noClasses().that().resideInAPackage(SERVICE).should().dependOnClassesThat().resideInAPackage(NODE));
     }
 
     @Test
     void shouldLetConsumersKnowNeitherTheNodeNorTheGateway() {
         check(noClasses().that().resideInAPackage(MARKET_DATA).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, GATEWAY, TOOLS, DEPLOY));
+            ENGINE, SERVICE, NODE, GATEWAY, LOAD, DEPLOY));
         check(noClasses().that().resideInAPackage(PERSISTENCE).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, TOOLS, DEPLOY));
+            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, LOAD, DEPLOY));
     }
 
     @Test
     void shouldLetTheGatewayKnowTheReadSidesButNotTheNode() {
         check(noClasses().that().resideInAPackage(GATEWAY).should().dependOnClassesThat(
-            JavaClass.Predicates.resideInAnyPackage(ENGINE, SERVICE, NODE, TOOLS, DEPLOY)
+            JavaClass.Predicates.resideInAnyPackage(ENGINE, SERVICE, NODE, LOAD, DEPLOY)
                 .and(DescribedPredicate.not(JavaClass.Predicates.type(OrderRules.class)))));
     }
 
     @Test
     void shouldLetTheWalletReachTheExchangeOnlyAsACustodian() {
         check(noClasses().that().resideInAPackage(WALLET).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, "io.bourse.accounts", SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY,
+            ENGINE, "io.bourse.accounts", SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, LOAD, DEPLOY,
             "io.bourse.client.cluster..")
             .because("it shares only the types of io.bourse.accounts.data with the members"));
         check(noClasses().that().resideOutsideOfPackages(WALLET, DEPLOY).should().dependOnClassesThat().resideInAPackage(WALLET));
@@ -276,12 +276,12 @@ final class ArchitectureTest {
     @Test
     void shouldTouchTheDatabaseOnlyInPersistence() {
         // Other modules may recognise an SQL exception, but only these may execute statements.
-        check(noClasses().that().resideOutsideOfPackages(PERSISTENCE, WALLET, TOOLS, DEPLOY).should().dependOnClassesThat(
+        check(noClasses().that().resideOutsideOfPackages(PERSISTENCE, WALLET, LOAD, DEPLOY).should().dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(
                     "org.jooq..", "java.sql..", "javax.sql..", "com.zaxxer..", "org.postgresql..", "org.flywaydb..")
                 .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(SQLException.class))))
             .because("all SQL is in the module persistence, but for the wallet's own file"));
-        check(noClasses().that().resideInAnyPackage(TOOLS, DEPLOY).and().doNotHaveSimpleName("SqlCommand").should()
+        check(noClasses().that().resideInAnyPackage(LOAD, DEPLOY).and().doNotHaveSimpleName("SqlCommand").should()
             .dependOnClassesThat().resideInAnyPackage("org.jooq..", "com.zaxxer..", "org.flywaydb..")
             .because("the launcher makes the database and verifies what is in it, by plain SQL; ./bourse sql only shows it"));
     }
@@ -303,7 +303,7 @@ final class ArchitectureTest {
         check(noClasses().should().dependOnClassesThat().resideInAPackage("java.util.logging.."));
         final List<String> printing = exchange.stream().flatMap(type -> type.getFieldAccessesFromSelf().stream())
             .filter(access -> access.getTargetOwner().isEquivalentTo(System.class) && access.getName().matches("out|err"))
-            .filter(access -> !access.getOriginOwner().getPackageName().matches("io.bourse.(deploy.*|tools.*|client.examples)"))
+            .filter(access -> !access.getOriginOwner().getPackageName().matches("io.bourse.(deploy.*|load.*|client.examples)"))
             // The main method of a role prints why the role does not start.
             .filter(access -> !access.getOrigin().getName().contains("main"))
             .map(access -> access.getDescription()).toList();

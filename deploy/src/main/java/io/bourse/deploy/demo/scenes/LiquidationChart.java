@@ -1,7 +1,7 @@
 package io.bourse.deploy.demo.scenes;
 
+import io.bourse.load.Chart;
 import io.bourse.schema.PositionCause;
-import io.bourse.tools.load.Chart;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.tools.load.LoadException;
+import io.bourse.load.LoadException;
 
 import java.io.IOException;
 import java.io.OutputStream;

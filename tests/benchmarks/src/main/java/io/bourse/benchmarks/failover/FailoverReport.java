@@ -4,7 +4,7 @@ import io.bourse.benchmarks.Median;
 import io.bourse.benchmarks.failover.FailoverRun.Sample;
 import io.bourse.benchmarks.pauses.Timeline;
 import io.bourse.client.rest.RestClient;
-import io.bourse.tools.load.Chart;
+import io.bourse.load.Chart;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -9,8 +9,8 @@ import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.RoleProcess;
-import io.bourse.tools.load.ExchangeAddress;
-import io.bourse.tools.load.LoadMarket;
+import io.bourse.load.ExchangeAddress;
+import io.bourse.load.LoadMarket;
 
 import java.io.IOException;
 import java.util.ArrayList;

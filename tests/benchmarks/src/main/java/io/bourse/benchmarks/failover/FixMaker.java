@@ -2,10 +2,10 @@ package io.bourse.benchmarks.failover;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
+import io.bourse.load.FixText;
+import io.bourse.load.LoadException;
+import io.bourse.load.LoadGenerator;
 import io.bourse.schema.CloseReason;
-import io.bourse.tools.load.FixText;
-import io.bourse.tools.load.LoadException;
-import io.bourse.tools.load.LoadGenerator;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-import static io.bourse.tools.load.FixText.field;
+import static io.bourse.load.FixText.field;
 
 /**
  * A market maker with FIX and no grace period. When its connection ends, it logs on at the next gateway with new sequence

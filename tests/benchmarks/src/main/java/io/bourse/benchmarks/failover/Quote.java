@@ -1,7 +1,7 @@
 package io.bourse.benchmarks.failover;
 
 import io.bourse.client.Instrument;
-import io.bourse.tools.load.LoadMarket;
+import io.bourse.load.LoadMarket;
 
 /** What a maker quotes. Each quote changes both prices, and is too large for the takers to fill. */
 final class Quote {

@@ -2,8 +2,8 @@ package io.bourse.benchmarks.failover;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
-import io.bourse.tools.load.LoadGenerator;
-import io.bourse.tools.load.LoadMarket;
+import io.bourse.load.LoadGenerator;
+import io.bourse.load.LoadMarket;
 
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

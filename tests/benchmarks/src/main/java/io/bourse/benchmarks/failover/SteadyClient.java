@@ -1,8 +1,8 @@
 package io.bourse.benchmarks.failover;
 
 import io.bourse.benchmarks.pauses.MeasuredExchange;
-import io.bourse.tools.load.LoadException;
-import io.bourse.tools.load.LoadGenerator;
+import io.bourse.load.LoadException;
+import io.bourse.load.LoadGenerator;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.bourse.benchmarks.failover;
 
-import io.bourse.tools.load.ExchangeAddress;
-import io.bourse.tools.load.LoadException;
+import io.bourse.load.ExchangeAddress;
+import io.bourse.load.LoadException;
 
 import java.io.IOException;
 import java.sql.Connection;

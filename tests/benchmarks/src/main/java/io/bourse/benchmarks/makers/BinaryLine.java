@@ -4,7 +4,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
-import io.bourse.tools.load.LoadException;
+import io.bourse.load.LoadException;
 import io.bourse.trading.FillDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 

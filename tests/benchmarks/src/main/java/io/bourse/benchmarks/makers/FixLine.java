@@ -1,8 +1,8 @@
 package io.bourse.benchmarks.makers;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.tools.load.FixText;
-import io.bourse.tools.load.LoadException;
+import io.bourse.load.FixText;
+import io.bourse.load.LoadException;
 
 import java.io.IOException;
 import java.net.Socket;

@@ -3,8 +3,8 @@ package io.bourse.benchmarks.makers;
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.Settings;
-import io.bourse.tools.load.FixText;
-import io.bourse.tools.load.LoadMarket;
+import io.bourse.load.FixText;
+import io.bourse.load.LoadMarket;
 import io.bourse.trading.MassQuoteEncoder;
 import io.bourse.trading.Side;
 

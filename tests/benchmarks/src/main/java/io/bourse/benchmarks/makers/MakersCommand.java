@@ -7,7 +7,7 @@ import io.bourse.config.ClusterOptions;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.process.Progress;
-import io.bourse.tools.load.LoadMarket;
+import io.bourse.load.LoadMarket;
 import io.bourse.trading.Side;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -9,7 +9,7 @@ import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.LogTail;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.roles.RoleProcess;
-import io.bourse.tools.load.LoadException;
+import io.bourse.load.LoadException;
 
 import java.io.IOException;
 import java.nio.file.Files;

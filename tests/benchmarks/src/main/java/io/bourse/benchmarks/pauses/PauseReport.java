@@ -3,7 +3,7 @@ package io.bourse.benchmarks.pauses;
 import io.bourse.benchmarks.Median;
 import io.bourse.benchmarks.pauses.PauseRun.Sample;
 import io.bourse.client.rest.RestClient;
-import io.bourse.tools.load.Chart;
+import io.bourse.load.Chart;
 import tools.jackson.databind.node.ObjectNode;
 
 import java.io.PrintWriter;

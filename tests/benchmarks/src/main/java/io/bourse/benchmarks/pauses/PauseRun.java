@@ -9,11 +9,11 @@ import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.process.Progress;
-import io.bourse.tools.load.BinaryLoadClient;
-import io.bourse.tools.load.LoadException;
-import io.bourse.tools.load.LoadGenerator;
-import io.bourse.tools.load.LoadMarket;
-import io.bourse.tools.load.OrderMix;
+import io.bourse.load.BinaryLoadClient;
+import io.bourse.load.LoadException;
+import io.bourse.load.LoadGenerator;
+import io.bourse.load.LoadMarket;
+import io.bourse.load.OrderMix;
 import io.bourse.trading.BestPricesDecoder;
 import io.bourse.trading.BookDepth;
 

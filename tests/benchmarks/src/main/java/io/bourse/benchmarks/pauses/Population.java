@@ -10,12 +10,12 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.process.Progress;
+import io.bourse.load.LoadAccounts;
+import io.bourse.load.LoadMarket;
 import io.bourse.schema.MarginAction;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
-import io.bourse.tools.load.LoadAccounts;
-import io.bourse.tools.load.LoadMarket;
 
 import java.io.IOException;
 import java.util.ArrayList;

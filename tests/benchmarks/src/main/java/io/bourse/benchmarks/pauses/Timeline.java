@@ -1,6 +1,6 @@
 package io.bourse.benchmarks.pauses;
 
-import io.bourse.tools.load.LoadGenerator;
+import io.bourse.load.LoadGenerator;
 
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
