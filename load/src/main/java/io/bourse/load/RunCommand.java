@@ -33,7 +33,7 @@ final class RunCommand extends ExchangeCommand {
     private static final int CONNECTIONS = 256;
     private static final double US_PER_MS = 1_000.0;
 
-    @Option(names = {"--protocol", "--door"}, paramLabel = "rest|binary|fix|cluster", defaultValue = "cluster",
+    @Option(names = "--protocol", paramLabel = "rest|binary|fix|cluster", defaultValue = "cluster",
         description = "rest: HTTP requests to the first gateway; binary, fix: its binary protocol or FIX, a connection for each "
             + "account; cluster: messages straight to the leader. Default: ${DEFAULT-VALUE}")
     private ClientKind protocol;
