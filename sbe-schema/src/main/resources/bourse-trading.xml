@@ -77,7 +77,7 @@
     </enum>
     <enum name="SessionCode" encodingType="uint16" description="Codes of the gateway. Codes below 1000 come from the engine">
       <validValue name="LOGGED_OUT" description="The client asked for it">1000</validValue>
-      <validValue name="MALFORMED_FRAME" description="Invalid length, schema, template or version">1001</validValue>
+      <validValue name="MALFORMED_FRAME" description="Invalid length, schema or template">1001</validValue>
       <validValue name="NOT_LOGGED_ON" description="Another message was sent before Logon, or Logon was sent twice">1002</validValue>
       <validValue name="LOGON_TIMEOUT" description="No Logon arrived in time, or the exchange did not respond in time">1003</validValue>
       <validValue name="NOT_AUTHENTICATED" description="Unknown or revoked key, or a wrong or repeated signature">1004</validValue>
@@ -93,6 +93,7 @@
       <validValue name="THROTTLED" description="More requests per second than LogonAck allows">1014</validValue>
       <validValue name="NO_LEADER" description="The exchange did not accept the request in time, or the gateway has lost the cluster">1015</validValue>
       <validValue name="NUMBER_TOO_LOW" description="The request number is not higher than that of the previous request">1016</validValue>
+      <validValue name="VERSION_TOO_OLD" description="The header has a version below 5. Generate the codecs from the present schema">1017</validValue>
     </enum>
     <enum name="ResultCode" encodingType="uint16" description="The values of every field code: those of the engine, which the error reference explains, and those of SessionCode">
       <validValue name="OK">0</validValue>
@@ -186,6 +187,7 @@
       <validValue name="THROTTLED">1014</validValue>
       <validValue name="NO_LEADER">1015</validValue>
       <validValue name="NUMBER_TOO_LOW">1016</validValue>
+      <validValue name="VERSION_TOO_OLD">1017</validValue>
     </enum>
     <enum name="CloseReason" encodingType="uint8" description="The values of the field reason of OrderClosed, which the error reference explains">
       <validValue name="REQUESTED">1</validValue>

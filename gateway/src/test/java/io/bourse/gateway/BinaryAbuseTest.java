@@ -64,8 +64,8 @@ class BinaryAbuseTest {
     private static final int RANDOM_CONNECTIONS = 60;
     private static final int RANDOM_MESSAGES = 30;
     private static final Consumer<LogonEncoder> SELDOM = logon -> logon.heartbeatMs(30_000);
-    private static final String LOGOUT = "0a00 0200 0500 fe01 0100 e803";
-    private static final String INSTRUMENTS = "1000 0800 1600 fe01 0100 0000000000000000";
+    private static final String LOGOUT = "0a00 0200 0500 fe01 0600 e803";
+    private static final String INSTRUMENTS = "1000 0800 1600 fe01 0600 0000000000000000";
     private static final SimpleMeterRegistry METRICS = new SimpleMeterRegistry();
     private static TestExchange exchange;
     private static Gateway first;
@@ -92,35 +92,36 @@ class BinaryAbuseTest {
     /** A Logout of the client follows each case, so LOGGED_OUT means that the bytes before it were accepted. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        message before Logon       | false | 1000 0800 0400 fe01 0100          | 8    | NOT_LOGGED_ON
-        second Logon               | true  | 7a00 7200 0100 fe01 0100          | 114  | NOT_LOGGED_ON
+        message before Logon       | false | 1000 0800 0400 fe01 0600          | 8    | NOT_LOGGED_ON
+        second Logon               | true  | 7a00 7200 0100 fe01 0600          | 114  | NOT_LOGGED_ON
         length 0                   | false | 0000                              | 0    | MALFORMED_FRAME
         length below the header    | false | 0700                              | 7    | MALFORMED_FRAME
-        longest frame              | true  | fe27 0800 0400 fe01 0100          | 10230 | LOGGED_OUT
-        one byte longer            | true  | ff27 0800 0400 fe01 0100          | 0    | MALFORMED_FRAME
+        longest frame              | true  | fe27 0800 0400 fe01 0600          | 10230 | LOGGED_OUT
+        one byte longer            | true  | ff27 0800 0400 fe01 0600          | 0    | MALFORMED_FRAME
         length 65535               | false | ffff                              | 4    | MALFORMED_FRAME
         HTTP                       | false | 474554202f2048545450              | 0    | MALFORMED_FRAME
         another schema             | true  | 1000 0800 0400 fd01 0100          | 8    | MALFORMED_FRAME
-        unknown template           | true  | 1000 0800 6300 fe01 0100          | 8    | MALFORMED_FRAME
-        template of the gateway    | true  | 3400 2c00 0200 fe01 0100          | 44   | MALFORMED_FRAME
-        block too short            | true  | 0f00 0700 0400 fe01 0100          | 7    | MALFORMED_FRAME
-        block beyond the frame     | true  | 1000 0900 0400 fe01 0100          | 8    | MALFORMED_FRAME
-        block length 65535         | true  | 1000 ffff 0400 fe01 0100          | 8    | MALFORMED_FRAME
-        block of an older version  | true  | 1400 0c00 1e00 fe01 0100          | 12   | MALFORMED_FRAME
-        older version              | true  | 1400 0c00 1e00 fe01 0000          | 12   | LOGGED_OUT
+        unknown template           | true  | 1000 0800 6300 fe01 0600          | 8    | MALFORMED_FRAME
+        template of the gateway    | true  | 3400 2c00 0200 fe01 0600          | 44   | MALFORMED_FRAME
+        block too short            | true  | 0f00 0700 0400 fe01 0600          | 7    | MALFORMED_FRAME
+        block beyond the frame     | true  | 1000 0900 0400 fe01 0600          | 8    | MALFORMED_FRAME
+        block length 65535         | true  | 1000 ffff 0400 fe01 0600          | 8    | MALFORMED_FRAME
+        Subscribe too short        | true  | 1400 0c00 1e00 fe01 0600          | 12   | MALFORMED_FRAME
+        version 4 after the Logon  | true  | 1000 0800 0400 fe01 0400          | 8    | VERSION_TOO_OLD
+        protection of version 5    | true  | 3800 3000 1000 fe01 0500          | 48   | LOGGED_OUT
+        the same as version 6      | true  | 3800 3000 1000 fe01 0600          | 48   | MALFORMED_FRAME
         later version, more fields | true  | 1100 0900 0400 fe01 6300          | 9    | LOGGED_OUT
-        group without its header   | true  | 1c00 1400 0f00 fe01 0100          | 20   | MALFORMED_FRAME
-        group of 0                 | true  | 2000 1400 0f00 fe01 0100 Q 24000000 | 0  | MALFORMED_FRAME
-        group of 15                | true  | 3c02 1400 0f00 fe01 0100 Q 24000f00 | 540 | LOGGED_OUT
-        group of 16                | true  | 6002 1400 0f00 fe01 0100 Q 24001000 | 576 | MALFORMED_FRAME
-        group of 65535, short body | true  | 4400 1400 0f00 fe01 0100 Q 2400ffff | 36 | MALFORMED_FRAME
-        group entry too short      | true  | 4300 1400 0f00 fe01 0100 Q 23000100 | 35 | MALFORMED_FRAME
-        batch of 0                 | true  | 1c00 1000 2800 fe01 0200 B 52000000 | 0    | MALFORMED_FRAME
-        batch of 100               | true  | 2420 1000 2800 fe01 0200 B 52006400 | 8200 | LOGGED_OUT
-        batch of 101               | true  | 6c06 1000 2900 fe01 0200 B 10006500 | 1616 | MALFORMED_FRAME
-        batch beyond the frame     | true  | 2c00 1000 2900 fe01 0200 B 10000200 | 16   | MALFORMED_FRAME
-        batch in version 1         | true  | 2c00 1000 2900 fe01 0100 B 10000100 | 16   | MALFORMED_FRAME
-        list without its group     | true  | 2e00 2600 1100 fe01 0200            | 38   | MALFORMED_FRAME
+        group without its header   | true  | 2400 1c00 0f00 fe01 0600          | 28   | MALFORMED_FRAME
+        group of 0                 | true  | 2800 1c00 0f00 fe01 0600 Q 24000000 | 0  | MALFORMED_FRAME
+        group of 15                | true  | 4402 1c00 0f00 fe01 0600 Q 24000f00 | 540 | LOGGED_OUT
+        group of 16                | true  | 6802 1c00 0f00 fe01 0600 Q 24001000 | 576 | MALFORMED_FRAME
+        group of 65535, short body | true  | 4c00 1c00 0f00 fe01 0600 Q 2400ffff | 36 | MALFORMED_FRAME
+        group entry too short      | true  | 4b00 1c00 0f00 fe01 0600 Q 23000100 | 35 | MALFORMED_FRAME
+        batch of 0                 | true  | 2400 1800 2800 fe01 0600 B 63000000 | 0    | MALFORMED_FRAME
+        batch of 100               | true  | d026 1800 2800 fe01 0600 B 63006400 | 9900 | LOGGED_OUT
+        batch of 101               | true  | 7406 1800 2900 fe01 0600 B 10006500 | 1616 | MALFORMED_FRAME
+        batch beyond the frame     | true  | 3400 1800 2900 fe01 0600 B 10000200 | 16   | MALFORMED_FRAME
+        list without its group     | true  | 3600 2e00 1100 fe01 0600            | 46   | MALFORMED_FRAME
         """)
     void shouldAnswerFrames(final String name, final boolean isLoggedOn, final String hex, final int zeros, final String code)
         throws Exception {
@@ -129,11 +130,22 @@ class BinaryAbuseTest {
         try (BinaryClient client = isLoggedOn ? loggedOn() : new BinaryClient(first.binaryPort())) {
             // Q is the block of a mass quote, B that of a batch.
             client.sendBytes(
-                bytes(hex.replace("Q", "00".repeat(20)).replace("B", "00".repeat(16)) + "00".repeat(zeros) + LOGOUT));
+                bytes(hex.replace("Q", "00".repeat(28)).replace("B", "00".repeat(24)) + "00".repeat(zeros) + LOGOUT));
             assertFields("code=" + code, client.await("Logout"));
             assertTrue(client.read().isEmpty(), "closed");
         }
         assertEquals(before + 1, counter.count());
+    }
+
+    /** The Logon of version 0 is shorter than the later ones. */
+    @ParameterizedTest
+    @CsvSource({"5a00 5200 0100 fe01 0000, 82", "7a00 7200 0100 fe01 0400, 114"})
+    void shouldRejectTheLogonOfAVersionThatIsTooOld(final String hex, final int zeros) throws Exception {
+        try (BinaryClient client = new BinaryClient(first.binaryPort())) {
+            client.sendBytes(bytes(hex + "00".repeat(zeros)));
+            assertFields("code=" + SessionCode.VERSION_TOO_OLD.value(), client.await("LogonReject"));
+            assertTrue(client.read().isEmpty(), "closed");
+        }
     }
 
     static Stream<Arguments> badOrders() {
@@ -289,7 +301,7 @@ class BinaryAbuseTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        plain text            | 0a00 0200 0500 fe01 0100 e803
+        plain text            | 0a00 0200 0500 fe01 0600 e803
         TLS 1.0               | 160301002d 01000029 0301 R 00 0002002f 0100
         TLS 1.2               | 160303002d 01000029 0303 R 00 0002c02b 0100
         truncated ClientHello | 160303002d 01000029 0303

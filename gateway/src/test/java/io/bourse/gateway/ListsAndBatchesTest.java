@@ -7,14 +7,11 @@ import io.bourse.gateway.testing.PolledClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.trading.InstrumentsRequestEncoder;
 import io.bourse.trading.MassCancelEncoder;
-import io.bourse.trading.MessageHeaderEncoder;
-import io.bourse.trading.NewOrderBatchEncoder;
 import io.bourse.trading.OpenOrdersRequestEncoder;
 import io.bourse.trading.OrderListType;
 import io.bourse.trading.OrderType;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -121,28 +117,6 @@ class ListsAndBatchesTest {
         assertEquals("{a=1/0, b=3/0, buy=0/0, sell=0/2}", labels.toString());
         assertEquals(409, user.post("/api/v1/order", Map.of("market", market, "side", "BUY", "price", "91", "quantity", "1",
             "client_order_id", "b", "strategy_id", "4")).status(), "another order with the same id");
-    }
-
-    @Test
-    void shouldReadABatchOfProtocolVersion2() throws Exception {
-        final int entryLength = NewOrderBatchEncoder.OrdersEncoder.strategyIdEncodingOffset();
-        final UnsafeBuffer frame = new UnsafeBuffer(new byte[512]);
-        final MessageHeaderEncoder header = new MessageHeaderEncoder();
-        final var orders = new NewOrderBatchEncoder().wrapAndApplyHeader(frame, 2, header).request(1).ordersCount(1);
-        orders.next().clientOrderId(1).instrumentId(instrumentId).side(Side.BUY).orderType(OrderType.LIMIT)
-            .timeInForce(TimeInForce.GTC).price(5).quantity(1);
-        final int first = 2 + MessageHeaderEncoder.ENCODED_LENGTH + NewOrderBatchEncoder.BLOCK_LENGTH + 4;
-        frame.putBytes(first + entryLength, frame, first, entryLength);
-        frame.putLong(first + entryLength, 2);
-        frame.putShort(first - 4, (short) entryLength);
-        frame.putShort(first - 2, (short) 2);
-        frame.putShort(0, (short) (first + 2 * entryLength - 2));
-        header.version(2);
-        try (BinaryClient maker = binary(1)) {
-            maker.sendBytes(Arrays.copyOf(frame.byteArray(), first + 2 * entryLength));
-            assertFields("clientOrderId=1 price=5 strategyId=0 strategyType=0", maker.await("OrderAccepted"));
-            assertFields("clientOrderId=2 price=5 strategyId=0 strategyType=0", maker.await("OrderAccepted"));
-        }
     }
 
     @Test

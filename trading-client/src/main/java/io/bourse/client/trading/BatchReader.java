@@ -48,26 +48,18 @@ public final class BatchReader {
         }
         firstRequest = batch.getLong(BLOCK, ByteOrder.LITTLE_ENDIAN);
         frame.putBytes(BLOCK, batch, BLOCK, PREFIX_LENGTH);
-        final boolean hasDeadline = batchHeader.version() >= NewOrderBatchEncoder.deadlineNsSinceVersion();
-        final long deadlineNs = hasDeadline ? batch.getLong(BLOCK + PREFIX_LENGTH, ByteOrder.LITTLE_ENDIAN) : 0;
-        frame.putLong(BLOCK + entryEnd, deadlineNs, ByteOrder.LITTLE_ENDIAN);
+        frame.putBytes(BLOCK + entryEnd, batch, BLOCK + PREFIX_LENGTH, Long.BYTES);
         return group.wrap(batch, BLOCK + batchHeader.blockLength()).numInGroup();
     }
 
     /** The frame of the request with an index from 0. It is valid until the next call. */
     public DirectBuffer frame(final int index) {
         frame.putLong(BLOCK, firstRequest + index, ByteOrder.LITTLE_ENDIAN);
-        final int length = Math.min(group.blockLength(), entryEnd - PREFIX_LENGTH);
-        frame.putBytes(BLOCK + PREFIX_LENGTH, group.buffer(),
-            group.offset() + group.encodedLength() + index * group.blockLength(), length);
-        // The entries of an older version lack the last fields.
-        frame.setMemory(BLOCK + PREFIX_LENGTH + length, entryEnd - PREFIX_LENGTH - length, (byte) 0);
-        if (blockLength > entryEnd + Long.BYTES) {
-            // The flags of an order follow the deadline, which its entry does not have.
-            final boolean hasFlags = batchHeader.version() >= NewOrderEncoder.flagsSinceVersion();
-            final int offset = group.offset() + group.encodedLength() + index * group.blockLength() + length;
-            frame.putByte(BLOCK + NewOrderEncoder.flagsEncodingOffset(), hasFlags ? group.buffer().getByte(offset) : 0);
-        }
+        final int entry = group.offset() + group.encodedLength() + index * group.blockLength();
+        final int length = entryEnd - PREFIX_LENGTH;
+        frame.putBytes(BLOCK + PREFIX_LENGTH, group.buffer(), entry, length);
+        // The flags of an order follow the deadline, which its entry does not have.
+        frame.putBytes(BLOCK + entryEnd + Long.BYTES, group.buffer(), entry + length, blockLength - entryEnd - Long.BYTES);
         return frame;
     }
 

@@ -126,8 +126,11 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     @Override
     protected void channelRead0(final ChannelHandlerContext ctx, final ByteBuf bytes) {
         heardNs = System.nanoTime();
-        if (state != State.CLOSED && !decoder.decode(bytes)) {
-            logout(SessionCode.MALFORMED_FRAME);
+        final SessionCode fault = state == State.CLOSED ? null : decoder.decode(bytes);
+        if (fault == SessionCode.VERSION_TOO_OLD && state == State.CONNECTED) {
+            reject(fault.value(), 0);
+        } else if (fault != null) {
+            logout(fault);
         }
     }
 
@@ -258,7 +261,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             return;
         }
         final byte[] signed = new byte[LogonDecoder.signatureEncodingOffset()];
-        final byte[] signature = new byte[Math.min(logon.encodedLength(), LogonDecoder.BLOCK_LENGTH) - signed.length];
+        final byte[] signature = new byte[LogonDecoder.BLOCK_LENGTH - signed.length];
         logon.buffer().getBytes(logon.offset(), signed);
         logon.buffer().getBytes(logon.offset() + signed.length, signature);
         server.authenticator().logon(logon.apiKey(), signed, signature, logon.timestampNs(), ConnectionLimiter.address(context))

@@ -82,7 +82,6 @@ final class CommandPublisher {
     boolean newOrder(final BinarySession session, final NewOrderDecoder request) {
         header(newOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         OrderNumber.encode(request.clientOrderId(), newOrder.clientOrderId());
-        final boolean isVersion0 = request.actingVersion() == 0;
         newOrder
             .priceTicks(request.price())
             .quantityLots(request.quantity())
@@ -98,11 +97,11 @@ final class CommandPublisher {
             .trailingDeltaBasisPoints(request.trailingDeltaBasisPoints())
             .selfTradePrevention(SelfTradePrevention.get(request.selfTradePreventionRaw()))
             .cancelOnDisconnect(request.cancelOnDisconnect())
-            .minimumLots(isVersion0 ? 0 : request.minimumQuantity())
-            .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
-            .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()));
+            .minimumLots(request.minimumQuantity())
+            .pegOffsetLevels(request.pegOffsetLevels())
+            .pricing(Pricing.get(request.pricingRaw()));
         labels(0, 1, LabelFields.NEW_ORDER, request.buffer(), request.offset(), request.actingVersion());
-        return sendOrder(session, request.request(), flags(request.actingVersion(), request.flags()), request.deadlineNs());
+        return sendOrder(session, request.request(), request.flags(), request.deadlineNs());
     }
 
     boolean cancelOrder(final BinarySession session, final CancelOrderDecoder request) {
@@ -123,7 +122,6 @@ final class CommandPublisher {
         header(replaceOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         OrderNumber.encode(request.originalClientOrderId(), replaceOrder.originalClientOrderId());
         OrderNumber.encode(request.clientOrderId(), replaceOrder.clientOrderId());
-        final boolean isVersion0 = request.actingVersion() == 0;
         replaceOrder
             .originalOrderId(request.originalOrderId())
             .priceTicks(request.price())
@@ -138,12 +136,12 @@ final class CommandPublisher {
             .trailingDeltaBasisPoints(0)
             .selfTradePrevention(SelfTradePrevention.get(request.selfTradePreventionRaw()))
             .cancelOnDisconnect(request.cancelOnDisconnect())
-            .minimumLots(isVersion0 ? 0 : request.minimumQuantity())
-            .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
-            .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()))
-            .mode(isVersion0 ? 0 : request.mode());
+            .minimumLots(request.minimumQuantity())
+            .pegOffsetLevels(request.pegOffsetLevels())
+            .pricing(Pricing.get(request.pricingRaw()))
+            .mode(request.mode());
         labels(0, 1, LabelFields.REPLACE_ORDER, request.buffer(), request.offset(), request.actingVersion());
-        return sendOrder(session, request.request(), flags(request.actingVersion(), request.flags()), request.deadlineNs());
+        return sendOrder(session, request.request(), request.flags(), request.deadlineNs());
     }
 
     boolean newOrderList(final BinarySession session, final NewOrderListDecoder request) {
@@ -268,7 +266,7 @@ final class CommandPublisher {
         return send(EventFrame.blockLength(buffer, BEGIN), deadlineNs);
     }
 
-    /** The deadline is the null value in requests of the versions before 4. */
+    /** Generated codecs may write the null value for a deadline that is not set. */
     private boolean send(final int length, final long deadlineNs) {
         labelsOffset = 0;
         final boolean hasDeadline = deadlineNs != 0 && deadlineNs != NewOrderDecoder.deadlineNsNullValue();
@@ -285,10 +283,6 @@ final class CommandPublisher {
         header(command.header(), session, request.request());
         MarginChange.in(instrument, MarginAction.get(request.actionRaw()), request.value()).encode(command);
         return send(request.deadlineNs());
-    }
-
-    private static int flags(final int version, final int flags) {
-        return version < NewOrderDecoder.flagsSinceVersion() ? 0 : flags;
     }
 
     private boolean sendOrder(final BinarySession session, final long request, final int flags, final long deadlineNs) {

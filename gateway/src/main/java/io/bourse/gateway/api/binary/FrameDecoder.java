@@ -28,6 +28,7 @@ import io.bourse.trading.ProtectionRequestDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import io.bourse.trading.RetransmitRequestDecoder;
+import io.bourse.trading.SessionCode;
 import io.bourse.trading.SubscribeDecoder;
 import io.bourse.trading.UnsubscribeDecoder;
 import io.bourse.wire.RepeatingGroup;
@@ -47,6 +48,7 @@ final class FrameDecoder {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
     /** Longest frame of a client in bytes, its length included. It has room for a full batch. */
     private static final int LENGTH_MAX = 10 * 1024;
+    private static final int VERSION_MIN = 5;
 
     /** Grows with the first long frame, so that other connections stay small. */
     private byte[] bytes = new byte[Frame.MAX_LENGTH];
@@ -62,12 +64,12 @@ final class FrameDecoder {
         this.listener = listener;
     }
 
-    /** Reads the bytes and keeps an incomplete frame for the next call. Returns false from the first malformed frame on. */
-    boolean decode(final ByteBuf input) {
+    /** Keeps an incomplete frame for the next call. Returns null, or from the first bad frame on its fault. */
+    SessionCode decode(final ByteBuf input) {
         while (fill(input, Frame.BODY)) {
             final int length = bytes[0] & 0xFF | (bytes[1] & 0xFF) << Byte.SIZE;
             if (length < BLOCK || length > LENGTH_MAX - Frame.BODY) {
-                return false;
+                return SessionCode.MALFORMED_FRAME;
             }
             if (Frame.BODY + length > bytes.length) {
                 bytes = Arrays.copyOf(bytes, LENGTH_MAX);
@@ -77,13 +79,14 @@ final class FrameDecoder {
                 break;
             }
             message.wrap(bytes, Frame.BODY, length);
-            if (!isWellFormed(length)) {
-                return false;
+            final SessionCode fault = fault(length);
+            if (fault != null) {
+                return fault;
             }
             receivedLength = 0;
             deliver();
         }
-        return true;
+        return null;
     }
 
     private void deliver() {
@@ -110,21 +113,25 @@ final class FrameDecoder {
     }
 
     /** A newer client may send more fields than are known here, but never fewer than its version has. */
-    private boolean isWellFormed(final int length) {
-        final int templateId = header.wrap(message, 0).templateId();
+    private SessionCode fault(final int length) {
+        if (header.wrap(message, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
+            return SessionCode.MALFORMED_FRAME;
+        }
+        if (header.version() < VERSION_MIN) {
+            return SessionCode.VERSION_TOO_OLD;
+        }
         final int blockLength = header.blockLength();
-        return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && blockLength <= length - BLOCK &&
-            blockLength >= blockLength(templateId, header.version()) && isGroupComplete(templateId, BLOCK + blockLength, length);
+        final boolean isComplete = blockLength <= length - BLOCK && blockLength >= blockLengthMin() &&
+            isGroupComplete(header.templateId(), BLOCK + blockLength, length);
+        return isComplete ? null : SessionCode.MALFORMED_FRAME;
     }
 
     private boolean isGroupComplete(final int templateId, final int offset, final int end) {
         final int entryLength = switch (templateId) {
             case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.QuotesDecoder.sbeBlockLength();
-            case NewOrderListDecoder.TEMPLATE_ID -> listedOrderLength(header.version());
-            case NewOrderBatchDecoder.TEMPLATE_ID -> header.version() < 3
-                ? NewOrderBatchDecoder.OrdersDecoder.strategyIdEncodingOffset()
-                : NewOrderBatchDecoder.OrdersDecoder.flagsEncodingOffset() + lengthAfterDeadline(NewOrderDecoder.TEMPLATE_ID,
-                    header.version());
+            case NewOrderListDecoder.TEMPLATE_ID -> header.version() < NewOrderListDecoder.OrdersDecoder.flagsSinceVersion() ?
+                NewOrderListDecoder.OrdersDecoder.flagsEncodingOffset() : NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
+            case NewOrderBatchDecoder.TEMPLATE_ID -> NewOrderBatchDecoder.OrdersDecoder.sbeBlockLength();
             case CancelOrderBatchDecoder.TEMPLATE_ID -> CancelOrderBatchDecoder.CancelsDecoder.sbeBlockLength();
             case AmendOrderBatchDecoder.TEMPLATE_ID -> AmendOrderBatchDecoder.AmendsDecoder.sbeBlockLength();
             default -> 0;
@@ -133,70 +140,36 @@ final class FrameDecoder {
             templateId == MassQuoteDecoder.TEMPLATE_ID ? TradingClient.QUOTES_MAX : TradingClient.BATCH_MAX);
     }
 
-    private static int listedOrderLength(final int version) {
-        if (version < NewOrderListDecoder.OrdersDecoder.strategyIdSinceVersion()) {
-            return NewOrderListDecoder.OrdersDecoder.strategyIdEncodingOffset();
-        }
-        return version < NewOrderListDecoder.OrdersDecoder.flagsSinceVersion() ?
-            NewOrderListDecoder.OrdersDecoder.flagsEncodingOffset() : NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
-    }
-
-    /** Minimum length of a block that a client may send; longer than any frame for templates that clients may not send. */
-    private static int blockLength(final int templateId, final int version) {
-        return switch (templateId) {
-            case LogonDecoder.TEMPLATE_ID -> version < 1 ? LogonDecoder.signatureEndEncodingOffset() : LogonDecoder.BLOCK_LENGTH;
+    /** For a template that clients may not send, it is longer than any frame. */
+    private int blockLengthMin() {
+        return switch (header.templateId()) {
+            case LogonDecoder.TEMPLATE_ID -> LogonDecoder.BLOCK_LENGTH;
             case HeartbeatDecoder.TEMPLATE_ID -> HeartbeatDecoder.BLOCK_LENGTH;
             case LogoutDecoder.TEMPLATE_ID -> LogoutDecoder.BLOCK_LENGTH;
+            case NewOrderDecoder.TEMPLATE_ID -> NewOrderDecoder.BLOCK_LENGTH;
+            case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
+            case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.BLOCK_LENGTH;
+            case ReplaceOrderDecoder.TEMPLATE_ID -> ReplaceOrderDecoder.BLOCK_LENGTH;
+            case MassCancelDecoder.TEMPLATE_ID -> MassCancelDecoder.BLOCK_LENGTH;
+            case CancelAllOrdersDecoder.TEMPLATE_ID -> CancelAllOrdersDecoder.BLOCK_LENGTH;
+            case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.BLOCK_LENGTH;
+            case ResetProtectionDecoder.TEMPLATE_ID -> header.version() < ResetProtectionDecoder.maxNetQuantitySinceVersion() ?
+                ResetProtectionDecoder.maxNetQuantityEncodingOffset() : ResetProtectionDecoder.BLOCK_LENGTH;
+            case NewOrderListDecoder.TEMPLATE_ID -> NewOrderListDecoder.BLOCK_LENGTH;
+            case CancelOrderListDecoder.TEMPLATE_ID -> CancelOrderListDecoder.BLOCK_LENGTH;
+            case NewOrderBatchDecoder.TEMPLATE_ID -> NewOrderBatchDecoder.BLOCK_LENGTH;
+            case CancelOrderBatchDecoder.TEMPLATE_ID -> CancelOrderBatchDecoder.BLOCK_LENGTH;
+            case AmendOrderBatchDecoder.TEMPLATE_ID -> AmendOrderBatchDecoder.BLOCK_LENGTH;
+            case ChangeMarginDecoder.TEMPLATE_ID -> ChangeMarginDecoder.BLOCK_LENGTH;
             case OpenOrdersRequestDecoder.TEMPLATE_ID -> OpenOrdersRequestDecoder.BLOCK_LENGTH;
             case BalancesRequestDecoder.TEMPLATE_ID -> BalancesRequestDecoder.BLOCK_LENGTH;
             case InstrumentsRequestDecoder.TEMPLATE_ID -> InstrumentsRequestDecoder.BLOCK_LENGTH;
-            case RetransmitRequestDecoder.TEMPLATE_ID -> version < 1 ? Integer.MAX_VALUE : RetransmitRequestDecoder.BLOCK_LENGTH;
-            case SubscribeDecoder.TEMPLATE_ID ->
-                version < 1 ? SubscribeDecoder.nextUpdateIdEncodingOffset() : SubscribeDecoder.BLOCK_LENGTH;
-            case UnsubscribeDecoder.TEMPLATE_ID -> UnsubscribeDecoder.BLOCK_LENGTH;
-            case ChangeMarginDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : ChangeMarginDecoder.BLOCK_LENGTH;
-            case PositionsRequestDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : PositionsRequestDecoder.BLOCK_LENGTH;
-            case PerpetualsRequestDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : PerpetualsRequestDecoder.BLOCK_LENGTH;
-            case CancelAllOrdersDecoder.TEMPLATE_ID -> CancelAllOrdersDecoder.BLOCK_LENGTH;
+            case PositionsRequestDecoder.TEMPLATE_ID -> PositionsRequestDecoder.BLOCK_LENGTH;
+            case PerpetualsRequestDecoder.TEMPLATE_ID -> PerpetualsRequestDecoder.BLOCK_LENGTH;
             case ProtectionRequestDecoder.TEMPLATE_ID -> ProtectionRequestDecoder.BLOCK_LENGTH;
-            default -> version < NewOrderDecoder.deadlineNsSinceVersion() ?
-                lengthBeforeDeadline(templateId, version) : lengthBeforeDeadline(templateId, version) + Long.BYTES +
-                lengthAfterDeadline(templateId, version);
-        };
-    }
-
-    private static int lengthAfterDeadline(final int templateId, final int version) {
-        if (templateId == ResetProtectionDecoder.TEMPLATE_ID) {
-            return version < ResetProtectionDecoder.maxNetQuantitySinceVersion() ? 0 : Long.BYTES;
-        }
-        final boolean isOrder = templateId == NewOrderDecoder.TEMPLATE_ID || templateId == ReplaceOrderDecoder.TEMPLATE_ID;
-        return isOrder && version >= NewOrderDecoder.flagsSinceVersion() ? NewOrderDecoder.flagsEncodingLength() : 0;
-    }
-
-    /** Minimum length of the block of a request without the deadline, which version 4 has appended to all of them. */
-    private static int lengthBeforeDeadline(final int templateId, final int version) {
-        return switch (templateId) {
-            case NewOrderDecoder.TEMPLATE_ID ->
-                version < 1 ? NewOrderDecoder.minimumQuantityEncodingOffset()
-                    : version < 3 ? NewOrderDecoder.strategyIdEncodingOffset() : NewOrderDecoder.deadlineNsEncodingOffset();
-            case ReplaceOrderDecoder.TEMPLATE_ID ->
-                version < 1 ? ReplaceOrderDecoder.minimumQuantityEncodingOffset() : version < 3 ?
-                    ReplaceOrderDecoder.strategyIdEncodingOffset() : ReplaceOrderDecoder.deadlineNsEncodingOffset();
-            case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.deadlineNsEncodingOffset();
-            case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.deadlineNsEncodingOffset();
-            case MassCancelDecoder.TEMPLATE_ID -> MassCancelDecoder.deadlineNsEncodingOffset();
-            case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.deadlineNsEncodingOffset();
-            case ResetProtectionDecoder.TEMPLATE_ID -> ResetProtectionDecoder.deadlineNsEncodingOffset();
-            case NewOrderListDecoder.TEMPLATE_ID ->
-                version < 2 ? LENGTH_MAX : NewOrderListDecoder.deadlineNsEncodingOffset();
-            case CancelOrderListDecoder.TEMPLATE_ID ->
-                version < 2 ? LENGTH_MAX : CancelOrderListDecoder.deadlineNsEncodingOffset();
-            case NewOrderBatchDecoder.TEMPLATE_ID ->
-                version < 2 ? LENGTH_MAX : NewOrderBatchDecoder.deadlineNsEncodingOffset();
-            case CancelOrderBatchDecoder.TEMPLATE_ID ->
-                version < 2 ? LENGTH_MAX : CancelOrderBatchDecoder.deadlineNsEncodingOffset();
-            case AmendOrderBatchDecoder.TEMPLATE_ID ->
-                version < 4 ? LENGTH_MAX : AmendOrderBatchDecoder.deadlineNsEncodingOffset();
+            case RetransmitRequestDecoder.TEMPLATE_ID -> RetransmitRequestDecoder.BLOCK_LENGTH;
+            case SubscribeDecoder.TEMPLATE_ID -> SubscribeDecoder.BLOCK_LENGTH;
+            case UnsubscribeDecoder.TEMPLATE_ID -> UnsubscribeDecoder.BLOCK_LENGTH;
             default -> LENGTH_MAX;
         };
     }

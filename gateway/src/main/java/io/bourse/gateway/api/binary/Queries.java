@@ -193,9 +193,8 @@ final class Queries {
 
     void subscribe(final SubscribeDecoder request) {
         final int instrumentId = request.instrumentId();
-        final boolean isOld = request.actingVersion() < SubscribeDecoder.depthSinceVersion();
-        final BookDepth depth = isOld ? BookDepth.LEVELS : request.depth();
-        final long nextUpdateId = isOld ? 0 : request.nextUpdateId();
+        final BookDepth depth = request.depth();
+        final long nextUpdateId = request.nextUpdateId();
         subscriptions.unsubscribe(instrumentId);
         // Read first: the catalogue may become complete between the two calls.
         final boolean knowsAllInstruments = server.catalogue().isRead();

@@ -2,6 +2,7 @@ package io.bourse.gateway.api.binary;
 
 import io.bourse.gateway.testing.Fuzzer;
 import io.bourse.trading.MessageHeaderDecoder;
+import io.bourse.trading.SessionCode;
 import io.netty.buffer.Unpooled;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
@@ -52,11 +53,11 @@ public final class FrameFuzzTest {
     private static List<String> decode(final byte[] input, final int segmentLength) {
         final List<String> results = new ArrayList<>();
         final FrameDecoder decoder = new FrameDecoder(message -> results.add(read(message)));
-        boolean isWellFormed = true;
+        SessionCode fault = null;
         for (int i = 0; i < input.length; i += segmentLength) {
-            isWellFormed = decoder.decode(Unpooled.wrappedBuffer(input, i, Math.min(segmentLength, input.length - i)));
+            fault = decoder.decode(Unpooled.wrappedBuffer(input, i, Math.min(segmentLength, input.length - i)));
         }
-        results.add("well-formed: " + isWellFormed);
+        results.add("fault: " + fault);
         return results;
     }
 
