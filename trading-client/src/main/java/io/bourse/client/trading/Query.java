@@ -14,6 +14,6 @@ public enum Query {
     POSITIONS,
     /** The instruments of all perpetuals, and then their mark prices. It is repeated after each logon. */
     PERPETUALS,
-    /** The quote sets of the account, see {@link TradingListener#onProtectionStatus}. It waits for a gateway of 0.12 or later. */
+    /** The quote sets of the account, see {@link TradingListener#onProtectionStatus}. */
     PROTECTION
 }

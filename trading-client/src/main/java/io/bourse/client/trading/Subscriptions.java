@@ -28,12 +28,9 @@ final class Subscriptions {
         private long nextUpdateId;
         /** Until then, messages may belong to an earlier subscription with another depth. */
         private boolean hasBegun;
-        /** A gateway has accepted the subscription, so the instrument exists. */
-        private boolean wasAccepted;
     }
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int UNKNOWN_INSTRUMENT = 10;
 
     private final BookBeginDecoder begin = new BookBeginDecoder();
     private final BookLevelDecoder level = new BookLevelDecoder();
@@ -71,8 +68,7 @@ final class Subscriptions {
                 final Position position = position(begin.wrapAndApplyHeader(buffer, offset, header).instrumentId());
                 position.nextUpdateId = 0;
                 position.hasBegun = true;
-                position.wasAccepted |= begin.code() == 0;
-                if (position != ended && isTemporary(begin.code(), position)) {
+                if (position != ended && isTemporary(begin.code())) {
                     refused.addInt(begin.instrumentId());
                     refusedNs = System.nanoTime();
                 }
@@ -105,10 +101,8 @@ final class Subscriptions {
         return true;
     }
 
-    /** A gateway of release 0.9 or earlier calls every instrument unknown while it starts. */
-    private static boolean isTemporary(final int code, final Position position) {
-        return code == SessionCode.BUSY.value() || code == SessionCode.THROTTLED.value() ||
-            code == UNKNOWN_INSTRUMENT && position.wasAccepted;
+    private static boolean isTemporary(final int code) {
+        return code == SessionCode.BUSY.value() || code == SessionCode.THROTTLED.value();
     }
 
     private Position position(final int instrumentId) {

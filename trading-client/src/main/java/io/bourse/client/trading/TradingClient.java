@@ -11,7 +11,6 @@ import io.bourse.trading.GroupSizeEncodingDecoder;
 import io.bourse.trading.MarginAction;
 import io.bourse.trading.MassCancelEncoder;
 import io.bourse.trading.MassQuoteEncoder;
-import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.MessageHeaderEncoder;
 import io.bourse.trading.NewOrderBatchEncoder;
 import io.bourse.trading.NewOrderEncoder;
@@ -66,10 +65,7 @@ public final class TradingClient implements AutoCloseable {
     public static final long BACK_PRESSURED = -1;
     /** Returned by {@link #send} before the client is logged on, see {@link TradingListener#onLoggedOn}. */
     public static final long NOT_LOGGED_ON = -2;
-    /**
-     * Returned by {@link #send} for a request with a deadline, or a batch of amends, if the gateway is older than 0.10. It is
-     * also returned for a limit of the net quantity if the gateway is older than 0.12.
-     */
+    /** Reserved for a request that the gateway does not know. Every gateway that this client accepts knows all of them. */
     public static final long NOT_SUPPORTED = -3;
     /** The code in the RequestDone of a request that has reached the exchange after its deadline. */
     public static final int DEADLINE_EXCEEDED = 75;
@@ -124,7 +120,6 @@ public final class TradingClient implements AutoCloseable {
     private final CancelOrderBatchEncoder cancelOrderBatch = new CancelOrderBatchEncoder();
     private final AmendOrderBatchEncoder amendOrderBatch = new AmendOrderBatchEncoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
-    private final MessageHeaderDecoder requestHeader = new MessageHeaderDecoder();
     private final Withdrawals withdrawals = new Withdrawals();
     private final FrameChannel channel = new FrameChannel(SEND_CAPACITY);
     private final TradingSession session;
@@ -276,8 +271,8 @@ public final class TradingClient implements AutoCloseable {
      * Sends the prepared request. The next {@link #poll} writes it to the socket. Its outcome is reported by
      * {@link TradingListener#onRequestDone} or {@link TradingListener#onRequestNotExecuted}.
      *
-     * @return the request number, above 0; else {@link #BACK_PRESSURED}, {@link #NOT_LOGGED_ON} or
-     *         {@link #NOT_SUPPORTED}, and the request remains prepared. A default deadline counts from the first call
+     * @return the request number, above 0; else {@link #BACK_PRESSURED} or {@link #NOT_LOGGED_ON}, and the request remains
+     *         prepared. A default deadline counts from the first call
      * @throws IllegalStateException if no request is prepared, or its group has no entries or too many
      */
     public long send() {
@@ -298,15 +293,10 @@ public final class TradingClient implements AutoCloseable {
         if (!isLoggedOn()) {
             return NOT_LOGGED_ON;
         }
-        final int neededVersion = neededVersion();
-        final boolean isAmendBatch = templateId() == AmendOrderBatchEncoder.TEMPLATE_ID;
-        if (session.gatewayVersion() < Math.max(neededVersion, isAmendBatch ? TradingSession.VERSION_OF_0_10 : 0)) {
-            return NOT_SUPPORTED;
-        }
         final long request = session.nextRequest();
         requestFrame.putLong(REQUEST_NUMBER, request, ByteOrder.LITTLE_ENDIAN);
         requestFrame.putLong(SEND_TIME, nowNs, ByteOrder.LITTLE_ENDIAN);
-        if (!session.send(requestFrame, requestLength, neededVersion, isWithdrawal)) {
+        if (!session.send(requestFrame, requestLength, isWithdrawal)) {
             return BACK_PRESSURED;
         }
         requestLength = 0;
@@ -395,10 +385,6 @@ public final class TradingClient implements AutoCloseable {
         return connection.poll(listener);
     }
 
-    private int templateId() {
-        return requestHeader.wrap(requestFrame, HEADER).templateId();
-    }
-
     private long deadlineNs() {
         return requestFrame.getLong(deadlineOffset, ByteOrder.LITTLE_ENDIAN);
     }
@@ -419,33 +405,5 @@ public final class TradingClient implements AutoCloseable {
     private void setLength(final int length) {
         requestLength = BLOCK + length;
         requestFrame.putShort(0, (short) (requestLength - HEADER), ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** The version of the protocol from which a gateway honours all fields of the prepared request. */
-    private int neededVersion() {
-        final boolean isReset = templateId() == ResetProtectionEncoder.TEMPLATE_ID;
-        if (isReset && requestFrame.getLong(BLOCK + ResetProtectionEncoder.maxNetQuantityEncodingOffset()) != 0) {
-            return TradingSession.VERSION_OF_0_12;
-        }
-        return deadlineNs() != 0 || isForPerpetuals() ? TradingSession.VERSION_OF_0_10 : 0;
-    }
-
-    private boolean isForPerpetuals() {
-        return switch (templateId()) {
-            case ChangeMarginEncoder.TEMPLATE_ID -> true;
-            case NewOrderEncoder.TEMPLATE_ID -> requestFrame.getByte(BLOCK + NewOrderEncoder.flagsEncodingOffset()) != 0;
-            case ReplaceOrderEncoder.TEMPLATE_ID -> requestFrame.getByte(BLOCK + ReplaceOrderEncoder.flagsEncodingOffset()) != 0;
-            case NewOrderBatchEncoder.TEMPLATE_ID -> batchHasFlags();
-            default -> false;
-        };
-    }
-
-    private boolean batchHasFlags() {
-        final int first = group.offset() + group.encodedLength() + NewOrderBatchEncoder.OrdersEncoder.flagsEncodingOffset();
-        int flags = 0;
-        for (int i = 0; i < group.numInGroup(); i++) {
-            flags |= requestFrame.getByte(first + i * group.blockLength());
-        }
-        return flags != 0;
     }
 }

@@ -208,7 +208,7 @@ public interface TradingListener {
     default void onBestPrices(final BestPricesDecoder best) {
     }
 
-    /** A subscription has caught up after its snapshot or a reconnect. Gateways before release 0.12 do not send this. */
+    /** A subscription has caught up after its snapshot or a reconnect. */
     default void onBookCurrent(final BookCurrentDecoder book) {
     }
 

@@ -2,20 +2,17 @@ package io.bourse.client.trading;
 
 import io.bourse.trading.LogonAckDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
-import io.bourse.trading.NewOrderEncoder;
 import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.RequestRefusedDecoder;
-import io.bourse.trading.ResetProtectionEncoder;
 import org.agrona.DirectBuffer;
 
 import java.io.IOException;
 
 /** What outlasts a connection: the numbers of requests and reports, unanswered requests and queries, and subscriptions. */
 final class TradingSession {
-    static final int VERSION_OF_0_10 = NewOrderEncoder.flagsSinceVersion();
-    static final int VERSION_OF_0_12 = ResetProtectionEncoder.maxNetQuantitySinceVersion();
-
+    /** The protocol of release 0.12. An older gateway would ignore fields of a request, such as a net limit. */
+    private static final int GATEWAY_VERSION_MIN = 6;
     private static final Query[] QUERIES = Query.values();
 
     private final ReportAdapter reports = new ReportAdapter();
@@ -30,9 +27,6 @@ final class TradingSession {
     private long nextReport;
     /** Highest request that was sent again on this connection. An earlier copy may still arrive through another gateway. */
     private long repeatedRequest;
-    /** By version of the protocol, the highest request with a field that older gateways would ignore. */
-    private final long[] lastRequestByVersion = new long[VERSION_OF_0_12 + 1];
-    private int gatewayVersion;
     private int queriesWanted;
     /** The queries that subscribe to perpetuals. */
     private int queriesRepeated;
@@ -56,12 +50,8 @@ final class TradingSession {
         return nextRequest;
     }
 
-    int gatewayVersion() {
-        return gatewayVersion;
-    }
-
     /** Sends the request or batch with the number {@link #nextRequest}. Returns false if there is no room for it. */
-    boolean send(final DirectBuffer frame, final int length, final int neededVersion, final boolean isWithdrawal) {
+    boolean send(final DirectBuffer frame, final int length, final boolean isWithdrawal) {
         final int batchCount = batch.wrap(frame);
         final boolean hasRoom = batchCount == 0 ?
             unanswered.hasRoom(1, length, isWithdrawal) : unanswered.hasRoom(batchCount, batch.frameLength(), isWithdrawal);
@@ -75,7 +65,6 @@ final class TradingSession {
         for (int i = 0; i < batchCount; i++) {
             unanswered.add(nextRequest++, batch.frame(i), batch.frameLength());
         }
-        lastRequestByVersion[neededVersion] = nextRequest - 1;
         return true;
     }
 
@@ -87,10 +76,8 @@ final class TradingSession {
     /** Sends the subscriptions and the next query. */
     void sendPending(final SessionPublisher publisher, final long nowNs) {
         subscriptions.send(publisher, nowNs);
-        final int possible = queriesWanted & ~(gatewayVersion < VERSION_OF_0_10 ? queriesRepeated : 0) &
-            ~(gatewayVersion < VERSION_OF_0_12 ? 1 << Query.PROTECTION.ordinal() : 0);
-        if (queryInFlight == null && possible != 0) {
-            final Query query = QUERIES[Integer.numberOfTrailingZeros(possible)];
+        if (queryInFlight == null && queriesWanted != 0) {
+            final Query query = QUERIES[Integer.numberOfTrailingZeros(queriesWanted)];
             if (publisher.query(query)) {
                 queryInFlight = query;
                 queriesWanted &= ~(1 << query.ordinal());
@@ -99,13 +86,8 @@ final class TradingSession {
     }
 
     void onLoggedOn(final LogonAckDecoder answer) throws IOException {
-        gatewayVersion = answer.actingVersion();
-        final long firstResent = Math.max(unanswered.oldest(), answer.lastRequest() + 1);
-        if (gatewayVersion < VERSION_OF_0_10 && lastRequestByVersion[VERSION_OF_0_10] >= firstResent) {
-            throw new IOException("it is older than release 0.10 and would ignore the deadlines or flags of unanswered requests");
-        }
-        if (gatewayVersion < VERSION_OF_0_12 && lastRequestByVersion[VERSION_OF_0_12] >= firstResent) {
-            throw new IOException("it is older than release 0.12 and would ignore the net limit of an unanswered request");
+        if (answer.actingVersion() < GATEWAY_VERSION_MIN) {
+            throw new IOException("it is older than release 0.12: upgrade it, or use the client of its release");
         }
         // Requests of an earlier run of this program may still be in transit. Their numbers are skipped.
         nextRequest = nextRequest == 0 ?

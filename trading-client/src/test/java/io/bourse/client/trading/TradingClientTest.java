@@ -109,28 +109,21 @@ class TradingClientTest {
     }
 
     @Test
-    void shouldNotGiveADeadlineToAGatewayThatWouldIgnoreIt() {
+    void shouldSendNothingToAGatewayThatIsTooOld() {
         logOn(first, 1, 0);
         client.newOrder().deadlineNs(77);
         final long request = client.send();
         awaitOrder(first, request);
         first.disconnect();
 
-        second.version(3);
+        second.version(5);
         await(() -> second.poll() == LogonDecoder.TEMPLATE_ID);
         second.sendLogonAck(0, 1);
         logOn(first, 1, 0);
         awaitOrder(first, request);
         assertEquals(77, first.deadlineNs());
-        first.sendRequestDone(1, SESSION, request);
-        awaitTold("done " + request);
-        first.disconnect();
-
-        second.disconnect();
-        logOn(second, 2, request);
-        client.newOrder().deadlineNs(77);
-        assertEquals(TradingClient.NOT_SUPPORTED, client.send());
-        awaitOrder(second, order());
+        assertEquals(0, second.poll(), "the request has not gone there");
+        assertEquals(List.of("logged on", "disconnected 0", "disconnected 0", "logged on"), told);
     }
 
     /** Variable-length frames must be resent unchanged. */
