@@ -231,9 +231,6 @@ final class CommandPublisher {
     boolean resetProtection(final BinarySession session, final ResetProtectionDecoder request) {
         final boolean hasNetLimit = request.actingVersion() >= ResetProtectionDecoder.maxNetQuantitySinceVersion();
         final long maxNetLots = hasNetLimit ? request.maxNetQuantity() : 0;
-        if (maxNetLots != 0 && !requests.hasRulesOf012()) {
-            return reject(session, request.request());
-        }
         header(resetProtection.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         new Protections.Limits(request.windowNs(), request.maxQuantity(), request.maxFills(), maxNetLots)
             .encode(resetProtection.quoteSetId(request.quoteSetId()));

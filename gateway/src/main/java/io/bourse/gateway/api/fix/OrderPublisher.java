@@ -8,7 +8,6 @@ import io.bourse.client.cluster.Protections;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.cluster.Text;
 import io.bourse.gateway.api.fix.Requests.Request;
-import io.bourse.gateway.trading.orders.ProtectionLimits;
 import io.bourse.gateway.transport.limits.TransferLimit;
 import io.bourse.schema.AmendAndRenameOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
@@ -108,10 +107,6 @@ final class OrderPublisher {
         header(resetProtection.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         limits.encode(resetProtection.quoteSetId(quoteSetId));
         return send(request, limits.blockLength());
-    }
-
-    void requireSupported(final Protections.Limits limits) {
-        ProtectionLimits.requireSupported(requests, limits);
     }
 
     /** Consumes a request number without any other effect. */

@@ -372,7 +372,6 @@ final class Requests {
         final int quoteSetId = RequestFields.quoteSetId(message);
         final Protections.Limits protection = RequestFields.protection(message);
         if (protection != null) {
-            publisher.requireSupported(protection);
             onSent(publisher.resetProtection(remember(message, 0, null), quoteSetId, protection));
         } else {
             final QuoteForm form = fields.quotes(message);

@@ -5,7 +5,6 @@ import io.bourse.client.cluster.Outcome;
 import io.bourse.client.cluster.Protections;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.gateway.trading.catalogue.Catalogue;
-import io.bourse.gateway.trading.orders.ProtectionLimits;
 import io.bourse.gateway.trading.orders.QuoteForm;
 import io.bourse.gateway.trading.orders.QuoteForm.RejectedSide;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -77,7 +76,6 @@ public final class QuoteResource {
         final int maxFills = parameters.number("max_fills", 0) == 0 ? 0 : parameters.count("max_fills", 0, Integer.MAX_VALUE);
         final Protections.Limits limits =
             new Protections.Limits(windowNs, parameters.number("max_lots", 0), maxFills, parameters.number("max_net_lots", 0));
-        ProtectionLimits.requireSupported(cluster, limits);
         awaitOk(requests.resetProtection(call.principal().accountId(), quoteSet(call), limits));
         return new Done("Set Protection");
     }
