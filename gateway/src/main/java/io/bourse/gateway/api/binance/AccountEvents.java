@@ -84,7 +84,7 @@ public final class AccountEvents {
     private CompletableFuture<Void> begin(final AccountReports reports, final FuturesAccount account) {
         reports.onBegun(account);
         loadOrders(reports);
-        return cluster.hasRulesOf012() ? reports.feed.loadIfFew() : reports.feed.load();
+        return reports.feed.loadIfFew();
     }
 
     private void loadOrders(final AccountReports reports) {

@@ -80,13 +80,8 @@ public final class PrivateStreams implements ClusterEventListener {
             .ifPresent(readers -> readers.send(ReportDecoder.UNNUMBERED, UserReader.update(ReportDecoder.UNNUMBERED, report)));
     }
 
-    /** Under a leader of release 0.11, the fills of older orders lack their client order id until the open orders are known. */
     synchronized void subscribe(final long accountId, final UserReader reader) {
-        final Readers readers = readersByAccountId.computeIfAbsent(accountId, Readers::new);
-        readers.all.add(reader);
-        if (!cluster.hasRulesOf012()) {
-            readers.feed.load();
-        }
+        readersByAccountId.computeIfAbsent(accountId, Readers::new).all.add(reader);
     }
 
     /**
