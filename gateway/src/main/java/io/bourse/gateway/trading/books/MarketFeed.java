@@ -10,9 +10,6 @@ import io.bourse.gateway.trading.sessions.SessionTable;
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
 import io.bourse.schema.CommandResultDecoder;
-import io.bourse.schema.MarketSnapshotBeginDecoder;
-import io.bourse.schema.MarketSnapshotEndDecoder;
-import io.bourse.schema.MarketSnapshotInstrumentDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.trading.BookAction;
@@ -34,8 +31,7 @@ import java.util.function.Consumer;
 
 /**
  * Market data for all subscribers. Each message is encoded once into a {@link ReportLog} whose keys are instruments. A book
- * is loaded in pieces when any gateway gets its first subscriber. Under a leader of release 0.10, all books begin with a market
- * snapshot in the event stream. Runs on the cluster agent's thread, except where noted.
+ * is loaded in pieces when any gateway gets its first subscriber. Runs on the cluster agent's thread, except where noted.
  */
 public final class MarketFeed implements MarketLoader {
     /**
@@ -49,9 +45,6 @@ public final class MarketFeed implements MarketLoader {
 
     private record Request(int instrumentId, BookDepth depth, long nextUpdateId, Consumer<Start> answer) {
     }
-
-    /** Where the books come from. */
-    private enum Source { PIECES, INCOMPLETE_SNAPSHOT, SNAPSHOT }
 
     private static final Logger LOG = LoggerFactory.getLogger(MarketFeed.class);
     /** Bytes for the newest updates, and for the newest trades, of all instruments. */
@@ -83,7 +76,6 @@ public final class MarketFeed implements MarketLoader {
     private final TradeDecoder trade = new TradeDecoder();
     private final AuctionIndicatedDecoder indicated = new AuctionIndicatedDecoder();
     private final Runnable wakeAgent;
-    private Source source = Source.PIECES;
 
     /** Neither log gets more than {@code memoryMax} bytes. */
     public MarketFeed(final Runnable wakeAgent, final int memoryMax) {
@@ -113,9 +105,6 @@ public final class MarketFeed implements MarketLoader {
 
     /** Answers one request, or lets it wait for its book. */
     public int doWork(final long nowNs) {
-        if (source == Source.INCOMPLETE_SNAPSHOT) {
-            return 0;
-        }
         if (!changedBooks.isEmpty()) {
             return 0;
         }
@@ -123,7 +112,7 @@ public final class MarketFeed implements MarketLoader {
         if (request == null) {
             return 0;
         }
-        final PublicBook book = book(request.instrumentId);
+        final PublicBook book = books.get(request.instrumentId);
         if (book == null) {
             awaitingBook.computeIfAbsent(request.instrumentId, _ -> new ArrayList<>()).add(request);
             load(request.instrumentId);
@@ -173,10 +162,7 @@ public final class MarketFeed implements MarketLoader {
     }
 
     private void load(final int instrumentId) {
-        if (book(instrumentId) != null) {
-            return;
-        }
-        if (!loads.containsKey(instrumentId)) {
+        if (!books.containsKey(instrumentId) && !loads.containsKey(instrumentId)) {
             final BookLoad load = new BookLoad(instrumentId);
             loads.put(instrumentId, load);
             turns.add(load);
@@ -194,15 +180,7 @@ public final class MarketFeed implements MarketLoader {
                 subscriber.onAuctionIndication(frame);
             }
         }
-        if (templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID) {
-            onSnapshotBegin(header.wrap(buffer, offset).version());
-        } else if (source == Source.INCOMPLETE_SNAPSHOT) {
-            adapter.onSnapshotEvent(templateId, buffer, offset);
-            if (templateId == MarketSnapshotEndDecoder.TEMPLATE_ID) {
-                source = Source.SNAPSHOT;
-                books.values().forEach(this::onLoaded);
-            }
-        } else if (templateId == BookDeltaDecoder.TEMPLATE_ID) {
+        if (templateId == BookDeltaDecoder.TEMPLATE_ID) {
             onBookDelta(delta.wrapAndApplyHeader(buffer, offset, header));
         } else if (templateId == CommandResultDecoder.TEMPLATE_ID) {
             endUpdates();
@@ -216,27 +194,11 @@ public final class MarketFeed implements MarketLoader {
         dropBooks();
     }
 
-    /** A gateway without books takes any snapshot, also one that another gateway has requested. */
-    private void onSnapshotBegin(final int version) {
-        if (version < MarketSnapshotInstrumentDecoder.rulesSinceVersion()) {
-            // Snapshots from before an upgrade to schema version 2 have no orders.
-            return;
-        }
-        if (books.isEmpty()) {
-            source = Source.INCOMPLETE_SNAPSHOT;
-            // The snapshot leaves out an instrument that was removed, and its requests need an answer too.
-            loads.keySet().forEach(this::book);
-            loads.clear();
-            turns.clear();
-        }
-    }
-
     /** Forgets all books, and loads them again for those who follow them. */
     private void dropBooks() {
         final List<Integer> instrumentIds = new ArrayList<>();
         books.keySet().forEach(instrumentIds::add);
         loads.keySet().forEach(instrumentIds::add);
-        source = Source.PIECES;
         updates.clear();
         books.clear();
         loads.clear();
@@ -318,15 +280,6 @@ public final class MarketFeed implements MarketLoader {
     /** The book that takes the events of an instrument, complete or not; null if there is none. */
     private PublicBook followedBook(final int instrumentId) {
         final BookLoad load = loads.get(instrumentId);
-        return load == null ? book(instrumentId) : load.book();
-    }
-
-    /** The complete book of an instrument, or null. An instrument that is newer than a snapshot begins with an empty one. */
-    private PublicBook book(final int instrumentId) {
-        final boolean isNew = source != Source.PIECES && !books.containsKey(instrumentId);
-        if (isNew) {
-            books.put(instrumentId, new PublicBook(instrumentId, orderListener));
-        }
-        return books.get(instrumentId);
+        return load == null ? books.get(instrumentId) : load.book();
     }
 }

@@ -21,11 +21,6 @@ import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
 import io.bourse.schema.InstrumentRemovedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
-import io.bourse.schema.MarketSnapshotAssetDecoder;
-import io.bourse.schema.MarketSnapshotBeginDecoder;
-import io.bourse.schema.MarketSnapshotEndDecoder;
-import io.bourse.schema.MarketSnapshotInstrumentDecoder;
-import io.bourse.schema.MarketSnapshotOrderDecoder;
 import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
@@ -55,9 +50,9 @@ import java.util.stream.Collectors;
 public final class Catalogue implements ClusterEventListener, MarketLoader {
     private static final Logger LOG = LoggerFactory.getLogger(Catalogue.class);
     private static final long REFRESH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Maximum wait for a market snapshot, or for the event of a new instrument. */
+    /** Maximum wait for the pieces of the engine, or for the event of a new instrument. */
     private static final long EVENT_WAIT_MS = 2_000;
-    /** How often and at what interval a Redis that is behind is read, before a market snapshot is requested instead. */
+    /** How often and at what interval a Redis that is behind is read, before the engine is asked instead. */
     private static final int REDIS_READS_MAX = 10;
     private static final long REDIS_INTERVAL_MS = 50;
     /** Maximum wait of a client for the catalogue to become complete. */
@@ -73,8 +68,6 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
     private final AuctionIndicatedDecoder auctionIndicated = new AuctionIndicatedDecoder();
     private final FeeRatesChangedDecoder feeRatesChanged = new FeeRatesChangedDecoder();
     private final MaxPriceChangedDecoder maxPriceChanged = new MaxPriceChangedDecoder();
-    private final MarketSnapshotAssetDecoder snapshotAsset = new MarketSnapshotAssetDecoder();
-    private final MarketSnapshotInstrumentDecoder snapshotInstrument = new MarketSnapshotInstrumentDecoder();
     private final CatalogueCoverage coverage = new CatalogueCoverage();
     /** Ids are not used again. Redis may still have these. */
     private final Set<Integer> removedAssetIds = new HashSet<>();
@@ -83,7 +76,6 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
     private long lastRefreshNs = System.nanoTime() - REFRESH_INTERVAL_NS;
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
     private volatile boolean hasMissedRedis;
-    private boolean isInSnapshot;
     private MarketCursor cursor = MarketCursor.DEFINITIONS;
     private volatile Contents contents = new Contents(Map.of(), Map.of(), 0);
 
@@ -281,14 +273,10 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
         return begun;
     }
 
-    /** Whether only the engine can complete the catalogue. */
-    private boolean wantsMarketSnapshot() {
-        return hasMissedRedis && !isRead();
-    }
-
+    /** The engine is asked only if Redis cannot complete the catalogue. */
     @Override
     public MarketCursor nextQuery() {
-        return wantsMarketSnapshot() && !isInSnapshot ? cursor : null;
+        return hasMissedRedis && !isRead() ? cursor : null;
     }
 
     @Override
@@ -309,7 +297,7 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
         }
     }
 
-    /** Reloads the catalogue from Redis, or else waits for a market snapshot; blocks. */
+    /** Reloads the catalogue from Redis, or else waits for the pieces of the engine; blocks. */
     public void refresh() {
         try {
             readRedis();
@@ -318,10 +306,10 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
                 readRedis();
             }
             if (isRedisBehind()) {
-                awaitMarketSnapshot();
+                awaitPieces();
             }
         } catch (final MarketDataException unavailable) {
-            awaitMarketSnapshot();
+            awaitPieces();
             if (!isRead()) {
                 throw unavailable;
             }
@@ -332,7 +320,7 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
         return coverage.followsEvents() && !isRead();
     }
 
-    private void awaitMarketSnapshot() {
+    private void awaitPieces() {
         hasMissedRedis = true;
         awaitComplete(EVENT_WAIT_MS);
     }
@@ -376,13 +364,8 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
     public void onEvent(final DirectBuffer buffer, final int offset, final int length) {
         final int templateId = EventFrame.templateId(buffer, offset);
         if (coverage.onEvent(EventFrame.eventSequence(buffer, offset))) {
-            isInSnapshot = false;
             cursor = MarketCursor.DEFINITIONS;
             onEventsMissed();
-        }
-        if (isInSnapshot || templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID && wantsMarketSnapshot()) {
-            onSnapshot(templateId, buffer, offset);
-            return;
         }
         if (templateId == AssetRemovedDecoder.TEMPLATE_ID) {
             removeAsset(new AssetRemovedDecoder().wrapAndApplyHeader(buffer, offset, header).assetId());
@@ -430,27 +413,6 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
                 }
             }
             publish(next, EventFrame.eventSequence(buffer, offset));
-        }
-    }
-
-    private synchronized void onSnapshot(final int templateId, final DirectBuffer buffer, final int offset) {
-        // Any other event follows a loss of the stream.
-        isInSnapshot =
-            templateId >= MarketSnapshotBeginDecoder.TEMPLATE_ID && templateId < MarketSnapshotEndDecoder.TEMPLATE_ID ||
-            templateId == MarketSnapshotOrderDecoder.TEMPLATE_ID;
-        if (templateId == MarketSnapshotAssetDecoder.TEMPLATE_ID) {
-            snapshotAsset.wrapAndApplyHeader(buffer, offset, header);
-            add(new Asset(snapshotAsset.assetId(),
-                PackedAscii.unpack(snapshotAsset.symbol().word0(), snapshotAsset.symbol().word1()),
-                snapshotAsset.decimals()));
-        } else if (templateId == MarketSnapshotInstrumentDecoder.TEMPLATE_ID) {
-            final Contents next = contents.copy();
-            next.instruments.put(snapshotInstrument.wrapAndApplyHeader(buffer, offset, header).instrumentId(),
-                Instrument.ofSnapshot(
-                snapshotInstrument, asset(snapshotInstrument.baseAssetId()), asset(snapshotInstrument.quoteAssetId())));
-            publish(next, EventFrame.eventSequence(buffer, offset));
-        } else if (templateId == MarketSnapshotEndDecoder.TEMPLATE_ID) {
-            coverage.onComplete();
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tracks whether the {@link Catalogue} has every asset and instrument. A gateway joins the event stream at its end, so the
- * catalogue is complete only when Redis or a market snapshot has supplied everything before that point. Thread-safe.
+ * catalogue is complete only when Redis or the engine has supplied everything before that point. Thread-safe.
  */
 final class CatalogueCoverage {
     private static final long NO_EVENT = -1;

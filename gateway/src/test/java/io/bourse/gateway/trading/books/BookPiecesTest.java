@@ -128,15 +128,6 @@ class BookPiecesTest {
     }
 
     @Test
-    void shouldTakeAMarketSnapshotUnderEarlierRules() {
-        final Follower gateway = new Follower(filled(RuleLevel.V0_10, Shape.MANY_LEVELS, 100), 10, 1);
-        gateway.reader.roundTrip();
-        assertEquals(List.of(), gateway.reader.pieces);
-        gateway.assertBook(1, "requested");
-        gateway.assertBook(2, "not requested");
-    }
-
-    @Test
     void shouldKeepASnapshotAsItWasWhileTheBookChanges() {
         final PieceBench bench = filled(RuleLevel.newest(), Shape.MANY_LEVELS, 3_000);
         final Follower gateway = new Follower(bench, PieceRequester.FULL_PIECES, 1);
