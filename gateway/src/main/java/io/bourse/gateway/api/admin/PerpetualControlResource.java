@@ -31,7 +31,6 @@ import io.bourse.wire.OrderFlag;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 import static io.bourse.gateway.transport.http.Answering.one;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
@@ -85,14 +84,12 @@ public final class PerpetualControlResource {
         }
         final long priceTicks = parameters.text("settlement_price") == null ? 0 :
             parameters.units(TradingCode.INVALID_PRICE, "settlement_price", market::parsePrice);
-        final Supplier<CompletableFuture<Outcome>> command =
-            () -> futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), timeNs, priceTicks);
         if (priceTicks == 0) {
             consents.delistPerpetual(call);
-            await(market, command.get(), "The market is delisted.");
+            await(market, futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), timeNs, 0), "The market is delisted.");
         } else {
             // A chosen price can pay out the fund.
-            agree(call, new Command.DelistAtPrice(market.instrumentId(), timeNs, priceTicks), command, "The market is delisted.");
+            agree(call, new Command.DelistAtPrice(market.instrumentId(), timeNs, priceTicks), "The market is delisted.");
         }
         return new Done("Scheduled Delisting");
     }
@@ -107,7 +104,6 @@ public final class PerpetualControlResource {
     private Done shareDeficit(final HttpCall call) {
         final Instrument market = market(call);
         agree(call, new Command.ShareDeficit(market.instrumentId()),
-            () -> futures.requiredSafeguards().shareDeficit(market.instrumentId()),
             "Only the deficit of a market that is delisted and settled can be shared.");
         return new Done("Shared Deficit");
     }
@@ -148,12 +144,10 @@ public final class PerpetualControlResource {
         return UserLookup.byId(users, UserLookup.id(call.parameters().required("customer_id"))).accountId();
     }
 
-    private void agree(
-        final HttpCall call, final Command.OfFund action, final Supplier<CompletableFuture<Outcome>> separately,
-        final String wrongState) {
+    private void agree(final HttpCall call, final Command.OfFund action, final String wrongState) {
         final Instrument market = market(call);
         try {
-            consents.useFund(call, action, () -> await(market, separately.get(), wrongState));
+            consents.useFund(call, action);
         } catch (final RefusedException refused) {
             throw refused.code() == ResultCode.INVALID_STATE ? RequestCode.INVALID_STATE.error(wrongState) : refused;
         }

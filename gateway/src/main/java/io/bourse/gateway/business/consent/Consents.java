@@ -75,18 +75,14 @@ public final class Consents {
     public void payFund(final UserRequest call, final Command.PayFund command, final Runnable payment) {
         final boolean takesFromAccount = command.accountId() != 0 && controls.areOn();
         if (command.amount() < 0 || takesFromAccount) {
-            useFund(call, command, payment);
+            useFund(call, command);
         } else {
             payment.run();
         }
     }
 
-    /**
-     * Executes an action that can pay out an insurance fund. That takes two operators even without strict controls.
-     *
-     * @param separately see {@link StrictControls#agree}
-     */
-    public void useFund(final UserRequest call, final Command.OfFund action, final Runnable separately) {
-        controls.agree(call, SECOND_OPERATOR, action, separately);
+    /** Executes an action that can pay out an insurance fund. That takes two operators even without strict controls. */
+    public void useFund(final UserRequest call, final Command.OfFund action) {
+        controls.agree(call, SECOND_OPERATOR, action);
     }
 }

@@ -16,7 +16,6 @@ import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Refusals;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.TradingCode;
-import io.bourse.schema.ResultCode;
 
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +55,7 @@ public final class StrictControls {
             }
         }
         if (command instanceof final Command.Agreeable rejection) {
-            agree(call, Consent.SECOND_OPERATOR_OR_DELAY, rejection, () -> registry.execute(command));
+            agree(call, Consent.SECOND_OPERATOR_OR_DELAY, rejection);
             return new PackedResult(0, 0, 0, 0).with(Result.Finishing.ENDED);
         }
         propose(call, Consent.SECOND_OPERATOR_OR_DELAY);
@@ -77,21 +76,9 @@ public final class StrictControls {
         }
     }
 
-    /**
-     * Executes an action in one command with its approval, which it also needs without strict controls.
-     *
-     * @param separately executes it after the approval, while the members have the rules of 0.10.0 and lack that command
-     */
-    void agree(final UserRequest call, final Consent consent, final Command.Agreeable action, final Runnable separately) {
-        try {
-            send(call, consent, proposal -> new Command.Agree(proposal, action));
-        } catch (final RefusedException refused) {
-            if (refused.code() != ResultCode.MALFORMED) {
-                throw refused;
-            }
-            propose(call, consent);
-            separately.run();
-        }
+    /** Executes an action in one command with its approval, which it also needs without strict controls. */
+    void agree(final UserRequest call, final Consent consent, final Command.Agreeable action) {
+        send(call, consent, proposal -> new Command.Agree(proposal, action));
     }
 
     /** Returns only with consent, also without strict controls. */
