@@ -6,7 +6,6 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.client.cluster.SafeguardRequests;
 import io.bourse.client.perpetual.ControlledPerpetual;
 import io.bourse.client.perpetual.MarginsAtRisk;
 import io.bourse.client.perpetual.Mark;
@@ -103,18 +102,11 @@ public final class PerpetualAdminResource {
         return SafeguardFields.read(call.parameters(), listing.instrument(), standard, users);
     }
 
-    /** A request that release 0.10 knew is sent as that release sent it, so it also works during an upgrade. */
-    private static boolean needsSafeguards(final Parameters parameters) {
-        return SafeguardFields.fields().anyMatch(field -> parameters.text(field.name()) != null);
-    }
-
     private AdminResource.Changed list(final HttpCall call) {
         final PerpetualListing listing = listing(call.parameters());
         final PerpetualSafeguards safeguards = safeguards(call, listing);
         consents.listPerpetual(call);
-        final Outcome outcome = awaitValid(needsSafeguards(call.parameters()) ?
-            futures.requiredSafeguards().list(listing.definition(), listing.terms(), safeguards) :
-            cluster.perpetuals().list(listing.definition(), listing.terms()));
+        final Outcome outcome = awaitValid(futures.requiredSafeguards().list(listing.definition(), listing.terms(), safeguards));
         catalogue.awaitInstrument(outcome.instrumentId());
         return AdminResource.done(outcome, "Listed Perpetual", listing.instrument().symbol());
     }
@@ -123,12 +115,10 @@ public final class PerpetualAdminResource {
     private Done setTerms(final HttpCall call) {
         final Instrument instrument = futures.instrument(call.parameters().required("symbol"));
         final long effectiveNs = ListingFields.effectiveNs(call.parameters());
-        final SafeguardRequests requests = effectiveNs != 0 || needsSafeguards(call.parameters()) ?
-            futures.requiredSafeguards() : null;
         futures.forget(instrument);
         final ControlledPerpetual present = futures.controlled(instrument);
         final PerpetualTerms terms = TermFields.read(call.parameters(), instrument, present.market().terms());
-        final PerpetualSafeguards safeguards = requests == null ? null :
+        final PerpetualSafeguards safeguards =
             SafeguardFields.read(call.parameters(), instrument, present.controls().safeguards(), users);
         TermFields.texts(instrument, present).forEach((name, value) -> {
             if (call.parameters().text(name) != null) {
@@ -136,8 +126,8 @@ public final class PerpetualAdminResource {
             }
         });
         consents.changePerpetual(call);
-        final Outcome outcome = awaitValid(requests == null ? cluster.perpetuals().setTerms(instrument.instrumentId(), terms) :
-            requests.change(instrument.instrumentId(), new PerpetualControls.Change(terms, safeguards, effectiveNs)));
+        final PerpetualControls.Change change = new PerpetualControls.Change(terms, safeguards, effectiveNs);
+        final Outcome outcome = awaitValid(futures.requiredSafeguards().change(instrument.instrumentId(), change));
         futures.forget(instrument);
         return new Done(effectiveNs > outcome.timestampNs() ? "Announced Terms" : "Set Terms");
     }

@@ -33,18 +33,11 @@ public final class TermFields {
     }
 
     public static Map<String, String> texts(final Instrument instrument, final ControlledPerpetual it) {
-        return it.controls() == null ? texts(instrument, it.market().terms()) :
-            texts(instrument, it.market().terms(), it.controls().safeguards());
+        return texts(instrument, it.market().terms(), it.controls().safeguards());
     }
 
     public static Map<String, String> texts(
         final Instrument instrument, final PerpetualTerms terms, final PerpetualSafeguards safeguards) {
-        final Map<String, String> texts = texts(instrument, terms);
-        texts.putAll(SafeguardFields.texts(instrument, safeguards));
-        return texts;
-    }
-
-    private static Map<String, String> texts(final Instrument instrument, final PerpetualTerms terms) {
         final Map<String, String> texts = new LinkedHashMap<>();
         texts.put(BRACKETS, terms.brackets().stream().map(it -> instrument.quoteText(it.floor()) + ':' + it.leverageMax() + ':' +
             it.maintenancePpm()).collect(Collectors.joining(",")));
@@ -55,6 +48,7 @@ public final class TermFields {
             texts.put(term.field(), isAmount(term) ? instrument.quoteText(value) : isQuantity(term) ?
                 instrument.quantityText(value) : Long.toString(value));
         }
+        texts.putAll(SafeguardFields.texts(instrument, safeguards));
         return texts;
     }
 
