@@ -4,7 +4,6 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
-import io.bourse.gateway.business.users.RefusedException;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.transport.identity.UserRequest;
@@ -15,7 +14,6 @@ import io.bourse.gateway.transport.request.ErrorCode;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.RateCode;
 import io.bourse.gateway.transport.request.RequestError;
-import io.bourse.schema.ResultCode;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -83,21 +81,13 @@ public final class PresentCredentials {
 
     /** Uses up a code of the authenticator app, or throws an error with the given code. */
     public void useCode(final Users.User user, final String code, final ErrorCode ifWrong) {
-        // Six digits could be guessed from many addresses. Only somebody with the password can cause this delay.
-        final String everywhere = "codes of " + user.userId();
-        try {
-            registry.execute(new Command.AttemptCode(user.userId()));
-        } catch (final RefusedException refused) {
-            if (refused.code() != ResultCode.MALFORMED) {
-                throw refused.refusal() == Refusal.NOT_DUE ? tooManyCodes(user) : refused;
-            }
-            // Members of release 0.9.0 do not count, so this gateway does until an upgraded one leads.
-            loginDelays.onAttempt(user.username(), everywhere);
+        // Six digits could be guessed from many addresses, so the members count. Only somebody with the password gets here.
+        if (!registry.executeUnless(Refusal.NOT_DUE, new Command.AttemptCode(user.userId()))) {
+            throw tooManyCodes(user);
         }
         if (!users.secondFactors().use(user.userId(), code, System.currentTimeMillis())) {
             throw ifWrong.error("The code is not the present one, or it was used before.");
         }
-        loginDelays.onSuccess(user.username(), everywhere);
     }
 
     private RequestError tooManyCodes(final Users.User user) {

@@ -4,7 +4,6 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
-import io.bourse.schema.ResultCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,15 +67,7 @@ final class SecretBox {
 
     /** Changes the fingerprints in the log. Returns false if they are no longer the former ones. */
     boolean replaceExpected(final List<String> former, final List<String> fingerprints) {
-        try {
-            return registry.executeUnless(Refusal.UNKNOWN, new Command.SetMasterKeys(former, fingerprints));
-        } catch (final RefusedException refused) {
-            // Until all members are upgraded from 0.9, the log names no key, and the first key of the file encrypts.
-            if (refused.code() == ResultCode.MALFORMED) {
-                return true;
-            }
-            throw refused;
-        }
+        return registry.executeUnless(Refusal.UNKNOWN, new Command.SetMasterKeys(former, fingerprints));
     }
 
     private List<String> declare(final List<String> own) {

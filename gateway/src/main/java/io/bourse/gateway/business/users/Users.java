@@ -6,7 +6,6 @@ import io.bourse.accounts.data.Message.Page;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.config.SecretFile;
-import io.bourse.schema.ResultCode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -346,16 +345,8 @@ public final class Users {
     }
 
     private void rehash(final Row.User user, final String password) {
-        if (!Passwords.isReplaceable(user.passwordHash(), password)) {
-            return;
-        }
-        try {
+        if (Passwords.isReplaceable(user.passwordHash(), password)) {
             registry.executeUnless(Refusal.USED, new Command.RehashPassword(user.userId(), user.passwordHash(), hash(password)));
-        } catch (final RefusedException refused) {
-            // Members of release 0.9.0 do not know the command, so a login after their upgrade does it.
-            if (refused.code() != ResultCode.MALFORMED) {
-                throw refused;
-            }
         }
     }
 
