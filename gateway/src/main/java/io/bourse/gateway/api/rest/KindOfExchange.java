@@ -80,7 +80,7 @@ public final class KindOfExchange implements AutoCloseable {
         }
     }
 
-    /** Blocks until the kind is known. Fails without a leader, and under one of release 0.8, which does not answer. */
+    /** Blocks until the kind is known. Fails without a leader. */
     public ExchangeKind kind() {
         if (known == ExchangeKind.UNDECIDED) {
             final ExchangeKind declared = cluster.exchangeKind().join();
@@ -108,8 +108,7 @@ public final class KindOfExchange implements AutoCloseable {
             }
         } catch (final RuntimeException failure) {
             if (!hasFailed && !executor.isShutdown()) {
-                LOG.warn("the kind of the exchange is not known yet; this needs PostgreSQL and a leader of release 0.9 or " +
-                    "later: {}", failure.toString());
+                LOG.warn("the kind of the exchange is not known yet; this needs PostgreSQL and a leader: {}", failure.toString());
             }
             hasFailed = true;
         }

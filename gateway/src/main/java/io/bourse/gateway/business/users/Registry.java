@@ -29,7 +29,6 @@ import java.util.function.Function;
 public final class Registry {
     private final Function<byte[], AccountsReply> queries;
     private final Function<byte[], PackedResult> commands;
-    private volatile boolean hasAnswered;
     private volatile boolean isOpen;
     /** No gateway runs during a restore. */
     private volatile List<Row.Restore> restores;
@@ -94,9 +93,6 @@ public final class Registry {
         final byte[] encoded = Codec.encode(command);
         if (encoded.length > Message.LENGTH_MAX) {
             throw new RefusedException(ResultCode.MALFORMED, null);
-        }
-        if (!hasAnswered) {
-            isOpen();
         }
         return commands.apply(encoded);
     }
@@ -179,7 +175,6 @@ public final class Registry {
             throw new RefusedException(reply.code(), null);
         }
         final Page page = Codec.decode(reply.page(), Page.class);
-        hasAnswered = true;
         if (page.isOpen()) {
             isOpen = true;
         }

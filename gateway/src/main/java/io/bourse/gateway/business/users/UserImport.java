@@ -62,7 +62,7 @@ public final class UserImport implements AutoCloseable {
                     executor.shutdown();
                 }
             } catch (final RuntimeException failure) {
-                onObstacle("PostgreSQL and a leader of release 0.9 or later (" + failure + ")");
+                onObstacle("PostgreSQL and a leader (" + failure + ")");
             }
         }, 0, POLL_MS, TimeUnit.MILLISECONDS);
         return this;
