@@ -101,7 +101,8 @@ final class CommandPublisher {
             .pegOffsetLevels(request.pegOffsetLevels())
             .pricing(Pricing.get(request.pricingRaw()));
         labels(0, 1, LabelFields.NEW_ORDER, request.buffer(), request.offset(), request.actingVersion());
-        return sendOrder(session, request.request(), request.flags(), request.deadlineNs());
+        putLabel(0, 1, OrderFlag.SLOT, request.flags());
+        return send(request.deadlineNs());
     }
 
     boolean cancelOrder(final BinarySession session, final CancelOrderDecoder request) {
@@ -141,7 +142,8 @@ final class CommandPublisher {
             .pricing(Pricing.get(request.pricingRaw()))
             .mode(request.mode());
         labels(0, 1, LabelFields.REPLACE_ORDER, request.buffer(), request.offset(), request.actingVersion());
-        return sendOrder(session, request.request(), request.flags(), request.deadlineNs());
+        putLabel(0, 1, OrderFlag.SLOT, request.flags());
+        return send(request.deadlineNs());
     }
 
     boolean newOrderList(final BinarySession session, final NewOrderListDecoder request) {
@@ -160,16 +162,13 @@ final class CommandPublisher {
             .listType(fitsType ? type : OrderListType.NULL_VAL)
             .cancelOnDisconnect(request.cancelOnDisconnect());
         final boolean hasFlags = request.actingVersion() >= NewOrderListDecoder.OrdersDecoder.flagsSinceVersion();
-        int allFlags = 0;
         for (int i = 0; fitsType && from.hasNext(); i++) {
             final int offset = request.limit();
             listedOrder(from.next(), i == 0 ? newList.first() : i == 1 ? newList.second() : newList.third());
             labels(i, from.count(), LabelFields.LISTED_ORDER, request.buffer(), offset, request.actingVersion());
-            final int flags = hasFlags ? from.flags() : 0;
-            putLabel(i, from.count(), OrderFlag.SLOT, flags);
-            allFlags |= flags;
+            putLabel(i, from.count(), OrderFlag.SLOT, hasFlags ? from.flags() : 0);
         }
-        return sendFlagged(session, request.request(), allFlags, request.deadlineNs());
+        return send(request.deadlineNs());
     }
 
     private void listedOrder(final NewOrderListDecoder.OrdersDecoder from, final ListedOrderEncoder to) {
@@ -274,26 +273,12 @@ final class CommandPublisher {
     boolean changeMargin(final BinarySession session, final ChangeMarginDecoder request) {
         final Instrument instrument = catalogue.instrument(request.instrumentId());
         if (instrument == null || !instrument.isPerpetual()) {
-            return reject(session, request.request());
+            // The engine rejects a skipped number as malformed.
+            return catalogue.isRead() && requests.skip(session.accountId(), session.sessionId(), request.request());
         }
         final ChangeMarginEncoder command = new ChangeMarginEncoder().wrapAndApplyHeader(buffer, BEGIN, messageHeader);
         header(command.header(), session, request.request());
         MarginChange.in(instrument, MarginAction.get(request.actionRaw()), request.value()).encode(command);
         return send(request.deadlineNs());
-    }
-
-    private boolean sendOrder(final BinarySession session, final long request, final int flags, final long deadlineNs) {
-        putLabel(0, 1, OrderFlag.SLOT, flags);
-        return sendFlagged(session, request, flags, deadlineNs);
-    }
-
-    private boolean sendFlagged(final BinarySession session, final long request, final int flags, final long deadlineNs) {
-        return flags == 0 || catalogue.hasPerpetuals() ? send(deadlineNs) : reject(session, request);
-    }
-
-    /** Has a request rejected as malformed, because the leader may be one that would drop it or ignore one of its fields. */
-    private boolean reject(final BinarySession session, final long request) {
-        labelsOffset = 0;
-        return catalogue.isRead() && requests.skip(session.accountId(), session.sessionId(), request);
     }
 }
