@@ -555,7 +555,7 @@
     <field name="side" id="11" type="Side"/>
     <field name="isMaker" id="12" type="uint8" description="1: the order was resting"/>
     <field name="feeAssetId" id="13" type="int32" sinceVersion="1" description="Base or quote asset"/>
-    <field name="clientOrderId" id="14" type="int64" sinceVersion="6" description="0 if absent or not numeric, and while a member of release 0.11 leads"/>
+    <field name="clientOrderId" id="14" type="int64" sinceVersion="6" description="0 if absent or not numeric, and in a report that release 0.11 or earlier has recorded"/>
     <field name="quoteSetId" id="15" type="int32" sinceVersion="6" description="Quote set of a quote; 0 for other orders"/>
     <field name="triggersProtection" id="16" type="uint8" sinceVersion="6" description="1: this fill has reached a limit of its quote set"/>
   </sbe:message>

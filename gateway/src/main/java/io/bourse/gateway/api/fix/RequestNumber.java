@@ -15,10 +15,7 @@ final class RequestNumber {
     /** The first character of the MsgType, by kind. */
     private static final String KINDS = "DFGUEKi" + MARK;
 
-    /**
-     * The kind of a mark needs no parts, so their bits name further types, from the last part down. Release 0.10 gives these two
-     * types lower numbers. That is safe during an upgrade only because they cancel, which does no harm if it is done twice.
-     */
+    /** The kind of a mark needs no parts, so their bits name further types, from the last part down. */
     private static final String FURTHER_KINDS = MARK + "qZ";
     /** Kinds of the first layout, which had no parts. The exchange may still hold such numbers. */
     private static final String FIRST_KINDS = "DFGq----";

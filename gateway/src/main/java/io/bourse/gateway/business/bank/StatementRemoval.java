@@ -22,7 +22,6 @@ public record StatementRemoval(int voidedCount, int keptCount) {
         int voidedCount = 0;
         int keptCount = 0;
         for (final LocalDate day : from.datesUntil(to.plusDays(1)).toList()) {
-            // Members with earlier rules refuse this command, and must do so before anything has changed.
             registry.execute(new Command.ForgetBankDay(asset.assetId(), day.toEpochDay()));
             for (final Booking booking : registry.list(Booking.class, Index.BOOKING.path(asset.symbol(), day.toString()))) {
                 if (booking.outcome() == Booking.Outcome.CREDITED || booking.partner() != null) {

@@ -132,7 +132,7 @@ public final class Futures implements ClusterEventListener {
         return account(cluster, catalogue, accountId, withQuantiles).join();
     }
 
-    /** The same without waiting. An exchange without perpetuals may have a leader that does not know the query. */
+    /** The same without waiting. An exchange without perpetuals needs no query. */
     public static CompletableFuture<FuturesAccount> account(
         final ClusterRequests cluster, final Catalogue catalogue, final long accountId, final boolean withQuantiles) {
         return catalogue.hasPerpetuals() ? cluster.perpetuals().account(accountId, withQuantiles) :
