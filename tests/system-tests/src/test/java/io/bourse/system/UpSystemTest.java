@@ -86,7 +86,7 @@ final class UpSystemTest {
         }
     }
 
-    /** The drop copy must show the orders of the quoting loop, and the book builder the trades of the demonstration. */
+    /** The drop copy must show the orders of the Java maker, and the book builder the trades of the demonstration. */
     private static void assertExamplesTrade(final ExchangeProcess exchange) {
         final JsonNode alice = exchange.credentials().path("alice");
         exchange.run(List.of("env", "JAVA=" + Path.of(System.getProperty("java.home"), "bin", "java"),
@@ -96,7 +96,7 @@ final class UpSystemTest {
             await() { timeout 60 sh -c "until grep -s '$2' '$OUT/$1'; do sleep 0.1; done" || { cat "$OUT/$1"; exit 1; }; }
             echo 1 > "$OUT/next-report"
             start DropCopy "$@" "$OUT/next-report"
-            start QuotingLoop "$@" SOL_USDC 150 0.517
+            "$JAVA" @jvm.options -cp 'deploy/target/lib/*' examples/java/Maker.java "$@" SOL_USDC 150 0.517 > "$OUT/Maker" 2>&1 &
             start BookBuilder "$@" SOL_USDC
             await DropCopy 'order .*, SELL 517 '
             await BookBuilder '^trade '

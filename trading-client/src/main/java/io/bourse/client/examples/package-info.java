@@ -1,5 +1,5 @@
 /**
  * Example programs for the binary protocol. The Javadoc of each class contains the command that runs it. Begin with
- * {@code QuotingLoop}.
+ * {@code DropCopy}. A complete market maker is in {@code examples/java}.
  */
 package io.bourse.client.examples;
