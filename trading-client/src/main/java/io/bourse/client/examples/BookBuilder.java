@@ -10,6 +10,7 @@ import io.bourse.trading.BookDepth;
 import io.bourse.trading.BookOrderDecoder;
 import io.bourse.trading.InstrumentDecoder;
 import io.bourse.trading.PublicTradeDecoder;
+import io.bourse.trading.ResultCode;
 import io.bourse.trading.Side;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -98,7 +99,7 @@ public final class BookBuilder implements TradingListener {
     }
 
     @Override
-    public void onDisconnected(final int code, final String reason) {
+    public void onDisconnected(final ResultCode code, final String reason) {
         System.out.println("disconnected: " + reason);
     }
 }

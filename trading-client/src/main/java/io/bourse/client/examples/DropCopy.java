@@ -3,9 +3,11 @@ package io.bourse.client.examples;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
+import io.bourse.trading.CloseReason;
 import io.bourse.trading.FillDecoder;
 import io.bourse.trading.OrderAcceptedDecoder;
 import io.bourse.trading.OrderClosedDecoder;
+import io.bourse.trading.ResultCode;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -66,13 +68,13 @@ public final class DropCopy implements TradingListener {
     }
 
     @Override
-    public void onOrderClosed(final OrderClosedDecoder report) {
+    public void onOrderClosed(final OrderClosedDecoder report, final CloseReason reason) {
         System.out.println(report.report() + ": order " + report.orderId() + " " + report.status() + " with " +
             report.remaining() + " left");
     }
 
     @Override
-    public void onDisconnected(final int code, final String reason) {
+    public void onDisconnected(final ResultCode code, final String reason) {
         System.out.println("disconnected: " + reason);
     }
 }
