@@ -6,7 +6,6 @@ import io.bourse.client.Asset;
 import io.bourse.client.Decimals;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.Balances;
-import io.bourse.gateway.api.admin.CustodyResource;
 import io.bourse.gateway.business.custody.AssetTerms;
 import io.bourse.gateway.business.custody.Funds;
 import io.bourse.gateway.business.custody.IdempotentTransfers.Transfer;
@@ -79,7 +78,7 @@ public final class FundsResource {
             Route.get("/api/v1/user/balances", READ, many(Holding.class, call -> balancesOf(call.principal().accountId()))));
     }
 
-    /** Deposits play money. Real money is credited through {@link CustodyResource}. */
+    /** Deposits play money. Real money is credited by an operator or a custodian. */
     private Moved deposit(final HttpCall call) {
         if (!isDemo) {
             throw AccessCode.OPERATOR_ONLY.error("Deposits are credited by an operator or a custodian.");

@@ -2,7 +2,6 @@ package io.bourse.gateway.trading.sessions;
 
 import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Mark;
-import io.bourse.gateway.trading.ClientSessions;
 import io.bourse.trading.InstrumentState;
 
 /**
@@ -10,17 +9,17 @@ import io.bourse.trading.InstrumentState;
  * on other threads than the connection's own and must not block.
  */
 public interface ClientConnection {
-    /** Account of the session; set before {@link ClientSessions#open}. */
+    /** Account of the session; set before the session is opened. */
     long accountId();
 
-    /** Number of the session; set before {@link ClientSessions#open}. */
+    /** Number of the session; set before the session is opened. */
     int sessionId();
 
     /** Name of the protocol, for operators. */
     String protocol();
 
     /**
-     * The answer to {@link ClientSessions#open}.
+     * The response to the request that opens the session.
      *
      * @param code            0 or the reject code of the engine
      * @param executedRequest highest request number that was executed
@@ -48,7 +47,7 @@ public interface ClientConnection {
     default void onNotSent(final long request) {
     }
 
-    /** The exchange has consumed a number of {@link ClientSessions#skipWhileConnected}. */
+    /** The exchange has consumed a number that this connection has skipped. */
     default void onSkipped(final long request) {
     }
 
