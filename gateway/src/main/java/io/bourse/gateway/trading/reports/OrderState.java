@@ -21,8 +21,6 @@ import java.util.List;
 
 /** An order at one moment, from which both reports and responses are formatted. It does not change once it has been returned. */
 public final class OrderState {
-    private static final long UNKNOWN = -1;
-
     /** The order as it was entered or looked up. Only its lasting terms are read from there. */
     private final OpenOrder entry;
     private final boolean isImplied;
@@ -42,9 +40,6 @@ public final class OrderState {
 
     /** Null while the order is open. */
     private OrderStatus endStatus;
-
-    /** The open quantity in the result of a command, which does not say why the rest is gone. */
-    private long resultLots = UNKNOWN;
 
     private OrderState(final OpenOrder entry, final long newestReport, final boolean isImplied) {
         this.entry = entry;
@@ -115,13 +110,13 @@ public final class OrderState {
         final NewOrder terms = form.entered(result);
         final OrderState state = of(new OpenOrder(
             result.orderId(), form.instrument().instrumentId(), form.side(), terms, 0, 0, 0, 0, result.timestampNs(), 0, false));
-        state.take(result);
         if (result.priceTicks() != 0) {
             state.priceTicks = result.priceTicks();
         }
         if (terms.type() == OrderType.MARKET && state.onlyReduces()) {
             state.quantityLots = result.executedLots() + result.remainingLots();
         }
+        state.take(result);
         return state;
     }
 
@@ -134,7 +129,6 @@ public final class OrderState {
     public OrderState answered(final Outcome outcome) {
         final OrderState next = changed(outcome.changes());
         next.take(outcome.order());
-        next.preventedLots = next.quantityLots - outcome.executedLots() - outcome.remainingLots();
         return next;
     }
 
@@ -155,11 +149,12 @@ public final class OrderState {
         return next;
     }
 
+    /** A result does not say why a part is neither executed nor open, so that part counts as prevented. */
     private void take(final OrderResult result) {
         final boolean isOpen = result.status() == OrderStatus.NEW || result.status() == OrderStatus.PARTIALLY_FILLED;
         executedLots = result.executedLots();
         executedQuote = result.executedQuote();
-        resultLots = result.remainingLots();
+        preventedLots = quantityLots - result.executedLots() - result.remainingLots();
         updatedNs = result.timestampNs();
         endStatus = isOpen ? null : result.status();
     }
@@ -309,7 +304,7 @@ public final class OrderState {
 
     /** The quantity that is open, or was open at the end of the order. */
     public long remainingLots() {
-        return resultLots == UNKNOWN ? Math.max(0, netLots() - executedLots) : resultLots;
+        return Math.max(0, netLots() - executedLots);
     }
 
     /** Whether it trades for an amount of money. Such an order ends with the command that enters it. */
