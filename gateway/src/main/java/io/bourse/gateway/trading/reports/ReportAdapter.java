@@ -12,6 +12,7 @@ import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.trading.FillEncoder;
 import io.bourse.trading.MatchPreventedEncoder;
+import io.bourse.trading.MessageHeaderEncoder;
 import io.bourse.trading.OrderAcceptedEncoder;
 import io.bourse.trading.OrderAmendedEncoder;
 import io.bourse.trading.OrderClosedEncoder;
@@ -31,9 +32,15 @@ import io.bourse.wire.OrderDescriptions;
 import io.bourse.wire.OrderLabel;
 import org.agrona.DirectBuffer;
 
+import java.nio.ByteOrder;
+
 /** Encodes the reports of accounts as frames of the binary protocol. Used by one thread. */
 public final class ReportAdapter implements ReportListener {
     private static final OrderLabel[] LABELS = OrderLabel.values();
+    /** Every report begins with its number and its time. */
+    private static final int BLOCK = Frame.BODY + MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int NUMBER = BLOCK + FillEncoder.reportEncodingOffset();
+    private static final int TIME = BLOCK + FillEncoder.timeNsEncodingOffset();
 
     /** Selects and receives the reports. */
     public interface Listener {
@@ -74,12 +81,12 @@ public final class ReportAdapter implements ReportListener {
     }
 
     private void append(final long accountId, final long number, final Packed4Decoder clientOrderId) {
-        final int tailLength = ReportTail.append(frame, beginTail(description()), clientOrderId);
-        listener.onReport(accountId, number, frame, tailLength);
+        publish(accountId, number, ReportTail.append(frame, beginTail(description()), clientOrderId));
     }
 
-    private void append(final long accountId, final long number, final int description) {
-        final int tailLength = beginTail(description);
+    private void publish(final long accountId, final long number, final int tailLength) {
+        frame.buffer().putLong(NUMBER, number, ByteOrder.LITTLE_ENDIAN);
+        frame.buffer().putLong(TIME, EventFrame.timestampNs(eventBuffer, eventOffset), ByteOrder.LITTLE_ENDIAN);
         listener.onReport(accountId, number, frame, tailLength);
     }
 
@@ -104,14 +111,12 @@ public final class ReportAdapter implements ReportListener {
             fill.clientOrderId(OrderNumber.decode(order.clientOrderId())).quoteSetId(order.quoteSetId())
                 .triggersProtection(order.triggersProtection());
         }
-        append(accountId, number, description);
+        publish(accountId, number, beginTail(description));
     }
 
     @Override
     public void onAccepted(final OrderAcceptedDecoder event) {
         orderAccepted.wrapAndApplyHeader(frame.begin(OrderAcceptedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(event.reportNumber())
-            .timeNs(event.header().timestampNs())
             .orderId(event.orderId())
             .clientOrderId(OrderNumber.decode(event.clientOrderId()))
             .price(event.priceTicks())
@@ -140,8 +145,6 @@ public final class ReportAdapter implements ReportListener {
     @Override
     public void onFill(final TradeDecoder event, final Party party) {
         fill.wrapAndApplyHeader(frame.begin(FillEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(party.reportNumber())
-            .timeNs(event.header().timestampNs())
             .orderId(party.orderId())
             .tradeId(event.tradeId())
             .price(event.priceTicks())
@@ -159,8 +162,6 @@ public final class ReportAdapter implements ReportListener {
     @Override
     public void onFilledOffBook(final OrderExpiredDecoder event) {
         fill.wrapAndApplyHeader(frame.begin(FillEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(event.reportNumber())
-            .timeNs(event.header().timestampNs())
             .orderId(event.orderId())
             .tradeId(OffBookFill.id(event.orderId()))
             .price(event.priceTicks())
@@ -178,8 +179,6 @@ public final class ReportAdapter implements ReportListener {
     @Override
     public void onPrevented(final PreventedMatchDecoder event, final Party party) {
         matchPrevented.wrapAndApplyHeader(frame.begin(MatchPreventedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(party.reportNumber())
-            .timeNs(event.header().timestampNs())
             .orderId(party.orderId())
             .price(event.priceTicks())
             .prevented(party.preventedLots(event))
@@ -187,15 +186,12 @@ public final class ReportAdapter implements ReportListener {
             .instrumentId(event.instrumentId())
             .side(Side.get(party.side().value()))
             .isMaker(flag(party.isMaker()));
-        final int tailLength = ReportTail.append(frame, beginTail(description(party)), event);
-        listener.onReport(party.accountId(), party.reportNumber(), frame, tailLength);
+        publish(party.accountId(), party.reportNumber(), ReportTail.append(frame, beginTail(description(party)), event));
     }
 
     @Override
     public void onAmended(final OrderAmendedDecoder event) {
         orderAmended.wrapAndApplyHeader(frame.begin(OrderAmendedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(event.reportNumber())
-            .timeNs(event.header().timestampNs())
             .orderId(event.orderId())
             .clientOrderId(OrderNumber.decode(event.clientOrderId()))
             .price(event.priceTicks())
@@ -211,8 +207,6 @@ public final class ReportAdapter implements ReportListener {
     @Override
     public void onTriggered(final OrderTriggeredDecoder event) {
         orderTriggered.wrapAndApplyHeader(frame.begin(OrderTriggeredEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(event.reportNumber())
-            .timeNs(event.header().timestampNs())
             .orderId(event.orderId())
             .clientOrderId(OrderNumber.decode(event.clientOrderId()))
             .stopPrice(event.stopPriceTicks())
@@ -225,8 +219,6 @@ public final class ReportAdapter implements ReportListener {
     @Override
     public void onClosed(final ClosedOrder order) {
         orderClosed.wrapAndApplyHeader(frame.begin(OrderClosedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(order.reportNumber())
-            .timeNs(order.header().timestampNs())
             .orderId(order.orderId())
             .price(order.priceTicks())
             .remaining(order.remainingLots())
@@ -242,20 +234,16 @@ public final class ReportAdapter implements ReportListener {
     @Override
     public void onQuoteRejected(final QuoteRejectedDecoder event) {
         quoteRejected.wrapAndApplyHeader(frame.begin(QuoteRejectedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(event.reportNumber())
-            .timeNs(event.header().timestampNs())
             .quoteSetId(event.quoteSetId())
             .instrumentId(event.instrumentId())
             .code(event.reasonRaw())
             .side(Side.get(event.sideRaw()));
-        append(event.accountId(), event.reportNumber(), OrderDescriptions.NONE);
+        publish(event.accountId(), event.reportNumber(), beginTail(OrderDescriptions.NONE));
     }
 
     @Override
     public void onRequestDone(final CommandResultDecoder event) {
         requestDone.wrapAndApplyHeader(frame.begin(RequestDoneEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .report(event.reportNumber())
-            .timeNs(event.header().timestampNs())
             .request(event.correlationId())
             .orderId(event.orderStatus() == io.bourse.schema.OrderStatus.NULL_VAL ? 0 : event.subjectId())
             .clientOrderId(OrderNumber.decode(event.clientOrderId()))
