@@ -5,6 +5,7 @@ import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.trading.books.MarketFeed;
 import io.bourse.gateway.trading.books.Subscriptions;
+import io.bourse.gateway.trading.reports.OrderSnapshot;
 import io.bourse.gateway.trading.reports.Recordings;
 import io.bourse.gateway.trading.reports.ReportLog;
 import io.bourse.gateway.trading.reports.ReportReader;
@@ -19,6 +20,7 @@ import io.bourse.gateway.transport.request.ErrorCode;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.RequestErrors;
+import io.bourse.gateway.transport.request.ServerCode;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.gateway.transport.tcp.ConnectionLimiter;
 import io.bourse.gateway.transport.tcp.EventLoops;
@@ -45,6 +47,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** Shared by FIX, the binary protocol and WebSockets: the connected client sessions and the reports of all accounts. */
@@ -58,6 +61,7 @@ public final class ClientSessions implements AutoCloseable {
     private static final long CUT_OFF_MS = 8_000;
     /** How long these clients have to return once the cluster is back, as after the failure of a gateway. */
     private static final long RETURN_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REPORTS_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     /** Socket send buffer in bytes. It limits the memory for a slow reader, and lets the gateway notice it. */
     private static final int SEND_BUFFER = 256 * 1024;
 
@@ -65,6 +69,7 @@ public final class ClientSessions implements AutoCloseable {
     private final ReportLog reports;
     private final Recordings recordings;
     private final MarketFeed markets;
+    private final SessionEvents events;
     private final ClusterRequests requests;
     private final EventLoops loops;
     private final Future<?> clusterChecks;
@@ -85,7 +90,7 @@ public final class ClientSessions implements AutoCloseable {
         reports = new ReportLog(reportMemory);
         recordings = new Recordings(transport, cluster::leader);
         markets = new MarketFeed(transport::signal, reportMemory);
-        final SessionEvents events = new SessionEvents(reports, recordings, registry, markets, requests.gatewayId());
+        events = new SessionEvents(reports, recordings, registry, markets, requests.gatewayId());
         // Events in the stream take about as much room as their reports here.
         // Reports take nearly twice the bytes of their compact events.
         cluster.clientSessionListener(events, reportMemory / 2);
@@ -190,6 +195,26 @@ public final class ClientSessions implements AutoCloseable {
     /** Opens a reader of the reports of an account. {@code wake} runs on another thread when recorded reports have arrived. */
     public ReportReader reports(final long accountId, final long nextNumber, final Runnable wake) {
         return new ReportReader(reports, recordings, accountId, nextNumber, wake);
+    }
+
+    /** Applies to a snapshot the reports that its pages lack. It waits for those that have not arrived here yet. */
+    public void complete(final long accountId, final OrderSnapshot snapshot) {
+        final SessionEvents.Waiter waiter = new SessionEvents.Waiter(accountId, Thread.currentThread());
+        final long deadlineNs = System.nanoTime() + REPORTS_WAIT_NS;
+        events.waiters.add(waiter);
+        try (ReportReader reader = reports(accountId, snapshot.firstReport(), () -> LockSupport.unpark(waiter.thread()))) {
+            snapshot.catchUp(reader);
+            while (!snapshot.isComplete(reader)) {
+                final long remainingNs = deadlineNs - System.nanoTime();
+                if (remainingNs <= 0 || reader.failure() != null) {
+                    throw ServerCode.BUSY.error("The gateway lacks the newest reports of the account. Try again.");
+                }
+                LockSupport.parkNanos(remainingNs);
+                snapshot.catchUp(reader);
+            }
+        } finally {
+            events.waiters.remove(waiter);
+        }
     }
 
     /** Closes a connection when everything has been sent, or after a short time if the client does not read. */

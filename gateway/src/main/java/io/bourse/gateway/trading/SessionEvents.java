@@ -25,11 +25,22 @@ import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+
 /**
  * Passes the events of the cluster to the {@link ReportLog}, the {@link MarketFeed} and the connections.
  * Runs on the cluster agent's thread.
  */
 final class SessionEvents implements ClientSessionListener, ReportAdapter.Listener {
+    /** A request that waits for the next reports of an account. */
+    record Waiter(long accountId, Thread thread) {
+    }
+
+    /** The number of workers bounds the size. */
+    final List<Waiter> waiters = new CopyOnWriteArrayList<>();
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
     private final PositionChangedDecoder position = new PositionChangedDecoder();
@@ -157,6 +168,9 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
             for (final ClientConnection session : sessions.of(reported.getLong(i))) {
                 session.wake();
             }
+        }
+        if (!reported.isEmpty() && !waiters.isEmpty()) {
+            waiters.stream().filter(it -> reported.containsLong(it.accountId)).forEach(it -> LockSupport.unpark(it.thread));
         }
         reported.clear();
     }

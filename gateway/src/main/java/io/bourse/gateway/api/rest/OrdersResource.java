@@ -11,7 +11,6 @@ import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.OpenOrders;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.trading.reports.OrderSnapshot;
-import io.bourse.gateway.trading.reports.ReportReader;
 import io.bourse.gateway.transport.http.Answering;
 import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -19,7 +18,6 @@ import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestedOrder;
-import io.bourse.gateway.transport.request.ServerCode;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.OrderHistory;
 import io.bourse.schema.Side;
@@ -27,7 +25,6 @@ import io.bourse.schema.Side;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 import static io.bourse.gateway.transport.http.Answering.many;
 import static io.bourse.gateway.transport.http.Answering.one;
@@ -40,7 +37,6 @@ public final class OrdersResource {
     private static final String PATH = "/api/v1/orders";
     private static final int ORDERS = 500;
     private static final int ORDERS_MAX = 1_000;
-    private static final int REPORTS_WAIT_MS_MAX = 2_000;
 
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
@@ -98,7 +94,9 @@ public final class OrdersResource {
             }).join();
             lastReadId = last.more() ? last.orders().getLast().orderId() : Long.MAX_VALUE;
             final long endId = Math.min(before - 1, lastReadId);
-            final List<OpenOrder> orders = snapshot(accountId, pages).stream()
+            final OrderSnapshot snapshot = new OrderSnapshot(pages);
+            sessions.complete(accountId, snapshot);
+            final List<OpenOrder> orders = snapshot.orders().stream()
                 .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
                 .filter(order -> order.orderId() > after && order.orderId() <= endId).limit(limit).toList();
             if (orders.size() == limit || lastReadId >= before - 1) {
@@ -107,21 +105,6 @@ public final class OrdersResource {
                     .toList()).with("X-Report-Number", Long.toString(last.reportNumber()));
             }
         }
-    }
-
-    private List<OpenOrder> snapshot(final long accountId, final List<OrderPage> pages) {
-        final OrderSnapshot snapshot = new OrderSnapshot(pages);
-        try (ReportReader reader = sessions.reports(accountId, snapshot.firstReport(), () -> { })) {
-            snapshot.catchUp(reader);
-            for (int waitedMs = 0; !snapshot.isComplete(reader); waitedMs++) {
-                if (waitedMs == REPORTS_WAIT_MS_MAX || reader.failure() != null) {
-                    throw ServerCode.BUSY.error("The gateway lacks the newest reports of the account. Try again.");
-                }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-                snapshot.catchUp(reader);
-            }
-        }
-        return snapshot.orders();
     }
 
     private HttpAnswer all(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
