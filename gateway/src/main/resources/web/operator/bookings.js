@@ -41,7 +41,8 @@ async function packed(file) {
 export const upload = (asset) => ({ label: say`Read a statement`, scope: 'CUSTODY', isHarmless: true,
   hint: say`Export whole days as CAMT.053, MT940 or CSV. Nothing is credited before your review. Fill in the other fields only if you are asked to; they are saved.`,
   fields: [{ name: 'file', label: say`File`, type: 'file', parse: (/** @type {File} */ file) => file },
-    ...[{ name: 'decimal', label: `${say`Decimal mark`} (--decimal)`, choices: ['', 'point', 'comma'] },
+    ...[text('encoding', `${say`Encoding, which is not saved`} (--encoding)`),
+      { name: 'decimal', label: `${say`Decimal mark`} (--decimal)`, choices: ['', 'point', 'comma'] },
       { name: 'date_order', label: `${say`Order of day and month`} (--date-order)`, choices: ['', 'dmy', 'mdy'] },
       text('column', `${say`Columns with other names`} (--column)`), text('ignore', `${say`Columns to leave out`} (--ignore)`)].map(optional)],
   async send(/** @type {Row} */ values) {

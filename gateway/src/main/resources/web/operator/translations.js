@@ -442,6 +442,7 @@ export const TEXTS = {
   'Smallest withdrawal': ['Kleinste Auszahlung', '最小提现额'],
   'Withdrawal fee': ['Auszahlungsgebühr', '提现手续费'],
   File: ['Datei', '文件'],
+  'Encoding, which is not saved': ['Zeichenkodierung, die nicht gespeichert wird', '字符编码（不会保存）'],
   'Decimal mark': ['Dezimalzeichen', '小数点符号'],
   'Order of day and month': ['Reihenfolge von Tag und Monat', '日与月的顺序'],
   'Columns with other names': ['Spalten mit anderen Namen', '名称不同的列'],

@@ -201,6 +201,17 @@ abstract class BookingsCases {
     }
 
     @Test
+    void shouldReadAFileOfAnotherEncodingOnlyIfItIsNamed() {
+        final byte[] bytes = (HEAD + "2026-03-04,5,Jörg,top up").getBytes(StandardCharsets.ISO_8859_1);
+        final String file = Base64.getUrlEncoder().encodeToString(bytes);
+        final String route = path + "/bank-statement";
+
+        assertTrue(upload(bytes).body().contains("it is not UTF-8 text"));
+        assertEquals("OUT_OF_RANGE", operator.post(route, Map.of("file", file, "encoding", "Excel")).text("code"));
+        assertTrue(ok(operator.post(route, Map.of("file", file, "encoding", "windows-1252"))).body().contains("Jörg"));
+    }
+
+    @Test
     void shouldSaveTheChoicesForOneHeader() {
         final String file = "Jour;Somme;Motif\n04/03/2025;5;@0";
         assertEquals("BAD_FILE", upload(file, Map.of()).text("code"));

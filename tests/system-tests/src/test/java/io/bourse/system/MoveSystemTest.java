@@ -214,6 +214,7 @@ final class MoveSystemTest {
     private static void read(final Visitor operator, final Path file) {
         operator.press("main", operator.translated("Read a statement"));
         operator.page.locator("[name=file]").setInputFiles(file);
+        operator.page.locator("[name=encoding]").fill("windows-1252");
         operator.send();
         assertThat(operator.page.locator("dialog")).hasCount(0);
     }

@@ -77,9 +77,22 @@ final class BarImportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "windows-1252"})
-    void shouldReadEachEncoding(final String encoding) throws Exception {
+    @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM"})
+    void shouldFollowAByteOrderMark(final String encoding) throws Exception {
+        spellings.encoding = StandardCharsets.ISO_8859_1;
         assertEquals(List.of(BAR), read("Kurse für Zinn in €\n" + HEADER + ROW, Charset.forName(encoding)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "windows-1252", "GB18030"})
+    void shouldAskForAnEncodingThatIsNotDeclared(final String name) throws Exception {
+        final String text = "Kurse für Zinn in €\n" + HEADER + ROW;
+        final Charset encoding = Charset.forName(name);
+        final String message = assertThrows(IllegalArgumentException.class, () -> read(text, encoding)).getMessage();
+        assertTrue(message.contains("it is not UTF-8 text") && message.contains("--encoding"), message);
+
+        spellings.encoding = encoding;
+        assertEquals(List.of(BAR), read(text, encoding));
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.bourse.persistence.query.Overview;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class BankStatementResource {
     public List<Route> routes() {
         return List.of(
             Route.post(PATH, CUSTODY, one(Review.class, this::review), Field.data("file"), Field.text("decimal"),
-                Field.text("date_order"), Field.text("column"), Field.text("ignore")),
+                Field.text("date_order"), Field.text("column"), Field.text("ignore"), Field.text("encoding")),
             Route.delete(PATH, CUSTODY, one(Removed.class, this::remove), Field.text("from_day"), Field.text("to_day")));
     }
 
@@ -107,11 +108,20 @@ public final class BankStatementResource {
 
     private static Spellings spellings(final Parameters parameters) {
         final Spellings spellings = new Spellings();
+        spellings.encoding = encoding(parameters.text("encoding"));
         spellings.decimal = word(parameters, "decimal", List.of(Spellings.Mark.values()));
         spellings.dateOrder = word(parameters, "date_order", List.of(Spellings.DateOrder.values()));
         Optional.ofNullable(parameters.text("column")).ifPresent(text -> spellings.columns = List.of(text.split(",")));
         Optional.ofNullable(parameters.text("ignore")).ifPresent(text -> spellings.ignored = List.of(text.split(",")));
         return spellings;
+    }
+
+    private static Charset encoding(final String name) {
+        try {
+            return name == null ? null : Charset.forName(name);
+        } catch (final IllegalArgumentException unknown) {
+            throw RequestCode.OUT_OF_RANGE.error("The field encoding must name an encoding, such as windows-1252.");
+        }
     }
 
     static <E extends Enum<E>> E word(final Parameters parameters, final String name, final List<E> words) {

@@ -1,16 +1,15 @@
 package io.bourse.gateway.business.bank;
 
 import io.bourse.accounts.data.BankRows.BankColumns;
-import io.bourse.gateway.business.sheets.Encodings;
 import io.bourse.gateway.business.sheets.Source;
 import io.bourse.gateway.business.sheets.Spellings;
+import io.bourse.gateway.business.sheets.TextFile;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +25,6 @@ import java.util.regex.Pattern;
 public record StatementFile(Statement statement, Optional<BankColumns> choices) {
     private static final int START_LENGTH = 4_096;
     private static final Pattern MT940 = Pattern.compile("(?m)^:(25|28C?|6[02][FM]|61|86):");
-    private static final Pattern DECLARATION = Pattern.compile("<[?]xml[^>]*encoding=[\"']([A-Za-z][\\w-]*)");
 
     private enum Format { CAMT, MT940, CSV }
 
@@ -39,10 +37,10 @@ public record StatementFile(Statement statement, Optional<BankColumns> choices) 
         final Source source, final Spellings given, final BankAccount account, final List<BankColumns> saved) {
         requireLength(source);
         try {
-            final List<Source> files = Archive.files(source);
+            final List<TextFile> files = Archive.files(source).stream().map(each -> TextFile.of(each, given)).toList();
             final Format format = format(files);
             if (format == Format.CSV) {
-                return readCsv(files.getFirst(), given, account, saved);
+                return readCsv(files.getFirst().source(), given, account, saved);
             }
             if (given.isAny()) {
                 throw new IllegalArgumentException("the options about columns, numbers and dates are only for CSV");
@@ -55,9 +53,9 @@ public record StatementFile(Statement statement, Optional<BankColumns> choices) 
         }
     }
 
-    private static Format format(final List<Source> files) throws IOException {
+    private static Format format(final List<TextFile> files) throws IOException {
         final Set<Format> formats = EnumSet.noneOf(Format.class);
-        for (final Source file : files) {
+        for (final TextFile file : files) {
             final String start = start(file);
             formats.add(start.strip().startsWith("<") ? Format.CAMT : MT940.matcher(start).find() ? Format.MT940 : Format.CSV);
         }
@@ -68,38 +66,26 @@ public record StatementFile(Statement statement, Optional<BankColumns> choices) 
     }
 
     /** A reader adds each file to its statement. */
-    private static Statement readStandard(final List<Source> files, final Format format, final BankAccount account)
+    private static Statement readStandard(final List<TextFile> files, final Format format, final BankAccount account)
         throws IOException {
         final CamtStatement camt = new CamtStatement(account);
         final Mt940Statement mt940 = new Mt940Statement(account);
         Statement statement = null;
-        for (final Source each : files) {
-            final String start = start(each);
-            try (BufferedReader file = new BufferedReader(Encodings.reader(each, encoding(each, start)))) {
-                file.skip(format == Format.CAMT ? start.indexOf('<') : 0);
+        for (final TextFile each : files) {
+            try (BufferedReader file = each.reader()) {
+                file.skip(format == Format.CAMT ? start(each).indexOf('<') : 0);
                 statement = format == Format.CAMT ? camt.read(file) : mt940.read(file);
             }
         }
         return statement;
     }
 
-    private static String start(final Source source) throws IOException {
-        try (Reader file = new BufferedReader(Encodings.reader(source, Encodings.of(source)))) {
+    private static String start(final TextFile text) throws IOException {
+        try (Reader file = text.reader()) {
             final char[] buffer = new char[START_LENGTH];
             final int length = file.read(buffer);
             return new String(buffer, 0, Math.max(0, length));
         }
-    }
-
-    /** An editor that saves a file as Unicode leaves its declaration as it was, so that counts only for other files. */
-    private static Charset encoding(final Source source, final String start) {
-        final Charset found = Encodings.of(source);
-        return DECLARATION.matcher(start).results().map(it -> it.group(1)).filter(Charset::isSupported).map(Charset::forName)
-            .filter(declared -> !isUnicode(found) && !isUnicode(declared)).findFirst().orElse(found);
-    }
-
-    private static boolean isUnicode(final Charset charset) {
-        return charset.name().startsWith("UTF");
     }
 
     private static void requireLength(final Source source) {
@@ -139,6 +125,7 @@ public record StatementFile(Statement statement, Optional<BankColumns> choices) 
 
     private static Spellings joined(final Spellings given, final BankColumns saved) {
         final Spellings all = new Spellings();
+        all.encoding = given.encoding;
         all.decimal = given.decimal != null || saved.decimal().isEmpty() ? given.decimal
             : Spellings.Mark.valueOf(saved.decimal());
         all.dateOrder = given.dateOrder != null || saved.dateOrder().isEmpty() ? given.dateOrder

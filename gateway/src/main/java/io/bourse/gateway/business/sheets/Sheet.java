@@ -8,7 +8,6 @@ import org.apache.commons.csv.CSVRecord;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -24,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A CSV file as people save it: in any usual encoding and with any usual separator, perhaps with titles above its header and with
- * empty rows. It is read anew for each pass, so its size does not matter. A fault is an {@link IllegalArgumentException}.
+ * A CSV file as people save it: with any usual separator, perhaps with titles above its header and with empty rows. It is read
+ * anew for each pass, so its size does not matter. A fault is an {@link IllegalArgumentException}.
  */
 public final class Sheet {
     private static final String SEPARATORS = ",;\t|";
@@ -40,7 +39,7 @@ public final class Sheet {
     private final List<Line> titles = new ArrayList<>();
     private final Source source;
     private final Form form;
-    private final Charset charset;
+    private final TextFile text;
     private final Problems problems;
     private char separator;
     private Header header;
@@ -75,7 +74,7 @@ public final class Sheet {
         this.source = source;
         this.form = form;
         problems = new Problems(source::print);
-        charset = Encodings.of(source);
+        text = TextFile.of(source, options);
         String nearest = "line 1 has none of them";
         long mostFound = 0;
         for (final char each : likelySeparators(options)) {
@@ -279,7 +278,7 @@ public final class Sheet {
     }
 
     private boolean isBlank() {
-        try (BufferedReader reader = new BufferedReader(Encodings.reader(source, charset))) {
+        try (BufferedReader reader = text.reader()) {
             return reader.lines().allMatch(String::isBlank);
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
@@ -348,7 +347,7 @@ public final class Sheet {
 
     private CSVParser parser(final char delimiter) throws IOException {
         return CSVFormat.RFC4180.builder().setDelimiter(delimiter).setIgnoreSurroundingSpaces(true).get()
-            .parse(Encodings.reader(source, charset));
+            .parse(text.reader());
     }
 
     /** With a wrong separator, quotes are out of place. */

@@ -2,6 +2,7 @@ package io.bourse.gateway.business.sheets;
 
 import picocli.CommandLine.Option;
 
+import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,10 @@ public final class Spellings {
 
     /** How 01/02/2025 is meant. */
     public enum DateOrder { DMY, MDY }
+
+    @Option(names = "--encoding", paramLabel = "NAME", description =
+        "For a file that is not UTF-8 and does not declare its encoding, such as windows-1252 or GB18030.")
+    public Charset encoding;
 
     @Option(names = "--decimal", paramLabel = "point|comma", description =
         "For a file in which 1.234 or 1,234 can be read two ways.")
@@ -36,7 +41,7 @@ public final class Spellings {
         return dateOrder != null || zone != null;
     }
 
-    /** Whether any option is given. */
+    /** Whether any option about the cells is given. */
     public boolean isAny() {
         return isOfTimes() || decimal != null || !columns.isEmpty() || !ignored.isEmpty();
     }
