@@ -68,9 +68,11 @@ import io.bourse.gateway.api.rest.StatementResource;
 import io.bourse.gateway.api.rest.StatusResource;
 import io.bourse.gateway.api.rest.UserResource;
 import io.bourse.gateway.api.rest.WithdrawalAddressResource;
+import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.consent.Logins;
 import io.bourse.gateway.business.consent.PasswordChanges;
 import io.bourse.gateway.business.consent.PresentCredentials;
+import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.custody.Custody;
 import io.bourse.gateway.business.custody.CustodyWebhook;
 import io.bourse.gateway.business.custody.Funds;
@@ -142,6 +144,7 @@ public final class Wiring {
     private final Custody custody;
     private final Futures futures;
     private final TransferLimit futuresTransfers = new TransferLimit();
+    private final StrictControls controls;
     private final PresentCredentials credentials;
     private final PasswordChanges passwords;
     private final StatusResource status;
@@ -176,7 +179,8 @@ public final class Wiring {
         custody = new Custody(cluster, registry, overview, readYourWrites);
         futures = new Futures(cluster, catalogue, futuresTransfers);
         final IdempotentTransfers transfers = new IdempotentTransfers(cluster, history, overview);
-        credentials = new PresentCredentials(registry, users, workers, loginDelays);
+        controls = new StrictControls(registry);
+        credentials = new PresentCredentials(registry, users, workers, loginDelays, controls);
         passwords = new PasswordChanges(users, workers, authenticator, audit, loginDelays);
         this.feed = feed;
         index = new IndexResource(cluster, futures, new AuditLog(registry));
@@ -265,6 +269,7 @@ public final class Wiring {
     }
 
     private List<Route> resources(final boolean isForOperators) {
+        final Consents consents = new Consents(controls);
         return Stream.of(
             status.routes(),
             new CatalogueResource(catalogue).routes(),
@@ -277,21 +282,21 @@ public final class Wiring {
             new SecurityResource(users, authenticator, passwords, credentials, options.brand()).routes(),
             new PasskeyResource(users, credentials).routes(),
             new MailResource(registry, users, passwords, credentials, options.mail().isOn()).routes(),
-            new LevelResource(catalogue, registry, users, authenticator).routes(),
+            new LevelResource(catalogue, registry, users, authenticator, controls).routes(),
             new ReservesResource(options.reservesFile()).routes(),
             new WithdrawalAddressResource(cluster, catalogue, registry,
-                new WithdrawalAddresses(registry, custody, options.addressDelay())).routes(),
+                new WithdrawalAddresses(registry, custody, options.addressDelay()), controls).routes(),
             funds.routes(),
-            new CustodyResource(catalogue, registry, users, history, new Payments(cluster, registry, history, overview),
-                readYourWrites, isDemo).routes(),
+            new CustodyResource(catalogue, registry, users, history, new Payments(cluster, registry, history, overview, controls),
+                readYourWrites, isDemo, controls).routes(),
             new NetworkResource(catalogue, registry, custody).routes(),
-            new BankResource(cluster, catalogue, registry, users).routes(),
+            new BankResource(cluster, catalogue, registry, users, controls).routes(),
             new BankStatementResource(catalogue, registry, users, overview, readYourWrites).routes(),
             new BookingResource(catalogue, registry, users, overview, readYourWrites).routes(),
-            new WalletResource(cluster, catalogue, registry, users, authenticator, custody, isDemo).routes(),
+            new WalletResource(cluster, catalogue, registry, users, authenticator, custody, isDemo, controls).routes(),
             new ApprovalResource(catalogue, registry, history, readYourWrites).routes(),
             new CorrectionResource(cluster, catalogue, registry, users, overview, readYourWrites).routes(),
-            new ProposalResource(catalogue, registry, overview, readYourWrites).routes(),
+            new ProposalResource(catalogue, registry, overview, readYourWrites, controls).routes(),
             new OrderResource(cluster, catalogue, storedOrders, orderEntry).routes(),
             new OrderListResource(cluster, catalogue, orderEntry).routes(),
             new OrderBatchResource(cluster, catalogue, orderEntry).routes(),
@@ -300,15 +305,15 @@ public final class Wiring {
             new OrdersResource(cluster, catalogue, history, readYourWrites, clients).routes(),
             new StatementResource(catalogue, history, overview, readYourWrites).routes(),
             new AssetResource(cluster, catalogue, registry).routes(),
-            new AdminResource(cluster, catalogue, registry).routes(),
+            new AdminResource(cluster, catalogue, consents).routes(),
             new FuturesResource(catalogue, futures, history, readYourWrites, users).routes(),
-            new PerpetualAdminResource(cluster, catalogue, futures, registry, users, overview).routes(),
+            new PerpetualAdminResource(cluster, catalogue, futures, users, overview, consents).routes(),
             index.routes(),
-            new PerpetualControlResource(cluster, futures, registry, users).routes(),
+            new PerpetualControlResource(cluster, futures, users, consents).routes(),
             new PerpetualRiskResource(catalogue, futures, history, readYourWrites).routes(),
             new LimitResource(cluster).routes(),
-            new AdminUserResource(cluster, registry, users, history, authenticator, passwords).routes(),
-            new WalletCareResource(registry).routes(),
+            new AdminUserResource(cluster, registry, users, history, authenticator, passwords, consents).routes(),
+            new WalletCareResource(registry, controls).routes(),
             new FeedResource(feed).routes(),
             new AuditResource(overview, readYourWrites).routes()).flatMap(List::stream).toList();
     }

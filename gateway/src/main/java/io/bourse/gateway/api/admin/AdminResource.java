@@ -10,7 +10,6 @@ import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.listings.ListingFields;
 import io.bourse.gateway.business.listings.MarketBounds;
 import io.bourse.gateway.business.listings.SpotListing;
-import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -48,10 +47,10 @@ public final class AdminResource {
     private final Catalogue catalogue;
     private final Consents consents;
 
-    public AdminResource(final ClusterRequests cluster, final Catalogue catalogue, final Registry registry) {
+    public AdminResource(final ClusterRequests cluster, final Catalogue catalogue, final Consents consents) {
         this.cluster = cluster;
         this.catalogue = catalogue;
-        consents = new Consents(registry);
+        this.consents = consents;
     }
 
     public List<Route> routes() {

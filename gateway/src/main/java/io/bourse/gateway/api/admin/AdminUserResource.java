@@ -41,14 +41,14 @@ public final class AdminUserResource {
 
     public AdminUserResource(
         final ClusterRequests cluster, final Registry registry, final Users users, final History history,
-        final Authenticator authenticator, final PasswordChanges passwords) {
+        final Authenticator authenticator, final PasswordChanges passwords, final Consents consents) {
         this.cluster = cluster;
         this.registry = registry;
         this.users = users;
         this.history = history;
         this.authenticator = authenticator;
         this.passwords = passwords;
-        consents = new Consents(registry);
+        this.consents = consents;
     }
 
     public List<Route> routes() {

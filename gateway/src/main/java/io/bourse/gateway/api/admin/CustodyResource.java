@@ -57,7 +57,7 @@ public final class CustodyResource {
 
     public CustodyResource(
         final Catalogue catalogue, final Registry registry, final Users users, final History history, final Payments payments,
-        final ReadYourWrites readYourWrites, final boolean isDemo) {
+        final ReadYourWrites readYourWrites, final boolean isDemo, final StrictControls controls) {
         this.catalogue = catalogue;
         this.registry = registry;
         this.users = users;
@@ -65,7 +65,7 @@ public final class CustodyResource {
         this.payments = payments;
         this.readYourWrites = readYourWrites;
         this.isDemo = isDemo;
-        controls = new StrictControls(registry);
+        this.controls = controls;
     }
 
     public List<Route> routes() {

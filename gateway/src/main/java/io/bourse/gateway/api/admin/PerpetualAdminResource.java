@@ -24,7 +24,6 @@ import io.bourse.gateway.business.listings.ListingFields;
 import io.bourse.gateway.business.listings.PerpetualListing;
 import io.bourse.gateway.business.listings.SafeguardFields;
 import io.bourse.gateway.business.listings.TermFields;
-import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.Futures;
@@ -62,14 +61,14 @@ public final class PerpetualAdminResource {
     private final Consents consents;
 
     public PerpetualAdminResource(
-        final ClusterRequests cluster, final Catalogue catalogue, final Futures futures, final Registry registry,
-        final Users users, final Overview overview) {
+        final ClusterRequests cluster, final Catalogue catalogue, final Futures futures, final Users users,
+        final Overview overview, final Consents consents) {
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.futures = futures;
         this.users = users;
         this.overview = overview;
-        consents = new Consents(registry);
+        this.consents = consents;
     }
 
     /** Its routes. */

@@ -11,7 +11,6 @@ import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.listings.ListingFields;
 import io.bourse.gateway.business.users.RefusedException;
-import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -45,11 +44,11 @@ public final class PerpetualControlResource {
     private final Consents consents;
 
     public PerpetualControlResource(
-        final ClusterRequests cluster, final Futures futures, final Registry registry, final Users users) {
+        final ClusterRequests cluster, final Futures futures, final Users users, final Consents consents) {
         this.cluster = cluster;
         this.futures = futures;
         this.users = users;
-        consents = new Consents(registry);
+        this.consents = consents;
     }
 
     /** Its routes. */
@@ -86,7 +85,8 @@ public final class PerpetualControlResource {
             parameters.units(TradingCode.INVALID_PRICE, "settlement_price", market::parsePrice);
         if (priceTicks == 0) {
             consents.delistPerpetual(call);
-            await(market, futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), timeNs, 0), "The market is delisted.");
+            await(market, futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), timeNs, 0),
+                "The market is delisted.");
         } else {
             // A chosen price can pay out the fund.
             agree(call, new Command.DelistAtPrice(market.instrumentId(), timeNs, priceTicks), "The market is delisted.");

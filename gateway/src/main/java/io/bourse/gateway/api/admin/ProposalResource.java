@@ -47,12 +47,13 @@ public final class ProposalResource {
     enum Kind { REQUEST, DEPOSIT, FEES, CORRECTION, WITHDRAWAL }
 
     public ProposalResource(
-        final Catalogue catalogue, final Registry registry, final Overview overview, final ReadYourWrites readYourWrites) {
+        final Catalogue catalogue, final Registry registry, final Overview overview, final ReadYourWrites readYourWrites,
+        final StrictControls controls) {
         this.catalogue = catalogue;
         this.overview = overview;
         this.readYourWrites = readYourWrites;
         this.registry = registry;
-        controls = new StrictControls(registry);
+        this.controls = controls;
     }
 
     public List<Route> routes() {

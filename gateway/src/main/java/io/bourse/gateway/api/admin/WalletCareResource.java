@@ -32,14 +32,16 @@ public final class WalletCareResource {
     public static final String REPORT = PATH + "/report";
 
     private final Registry registry;
+    private final StrictControls controls;
 
-    public WalletCareResource(final Registry registry) {
+    public WalletCareResource(final Registry registry, final StrictControls controls) {
         this.registry = registry;
+        this.controls = controls;
     }
 
     public List<Route> routes() {
         return List.of(
-            WalletResource.forWallets(new StrictControls(registry), Route.post(REPORT, CUSTODY, one(Done.class, this::report),
+            WalletResource.forWallets(controls, Route.post(REPORT, CUSTODY, one(Done.class, this::report),
                 Field.integer("height"), Field.integer("statement_seconds"),
                 Field.objects("problems", Field.text("problem")),
                 Field.objects("waits", Field.id("withdrawal_id"), Field.text("wait_reason")))),

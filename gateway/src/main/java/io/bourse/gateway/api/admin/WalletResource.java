@@ -64,14 +64,14 @@ public final class WalletResource {
 
     public WalletResource(
         final ClusterRequests cluster, final Catalogue catalogue, final Registry registry, final Users users,
-        final Authenticator authenticator, final Custody custody, final boolean isDemo) {
+        final Authenticator authenticator, final Custody custody, final boolean isDemo, final StrictControls controls) {
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.users = users;
         this.authenticator = authenticator;
         this.custody = custody;
         this.isDemo = isDemo;
-        controls = new StrictControls(registry);
+        this.controls = controls;
         this.registry = registry;
     }
 

@@ -55,12 +55,14 @@ public final class BankResource {
     private final Registry registry;
     private final StrictControls controls;
 
-    public BankResource(final ClusterRequests cluster, final Catalogue catalogue, final Registry registry, final Users users) {
+    public BankResource(
+        final ClusterRequests cluster, final Catalogue catalogue, final Registry registry, final Users users,
+        final StrictControls controls) {
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.users = users;
         this.registry = registry;
-        controls = new StrictControls(registry);
+        this.controls = controls;
     }
 
     public List<Route> routes() {

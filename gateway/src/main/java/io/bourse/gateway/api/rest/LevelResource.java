@@ -42,12 +42,13 @@ public final class LevelResource {
     private final StrictControls controls;
 
     public LevelResource(
-        final Catalogue catalogue, final Registry registry, final Users users, final Authenticator authenticator) {
+        final Catalogue catalogue, final Registry registry, final Users users, final Authenticator authenticator,
+        final StrictControls controls) {
         this.catalogue = catalogue;
         this.registry = registry;
         this.users = users;
         this.authenticator = authenticator;
-        controls = new StrictControls(registry);
+        this.controls = controls;
     }
 
     public List<Route> routes() {

@@ -50,13 +50,13 @@ public final class WithdrawalAddressResource {
     private final StrictControls controls;
 
     public WithdrawalAddressResource(
-        final ClusterRequests cluster, final Catalogue catalogue, final Registry registry,
-        final WithdrawalAddresses addresses) {
+        final ClusterRequests cluster, final Catalogue catalogue, final Registry registry, final WithdrawalAddresses addresses,
+        final StrictControls controls) {
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.registry = registry;
         this.addresses = addresses;
-        controls = new StrictControls(registry);
+        this.controls = controls;
     }
 
     public List<Route> routes() {

@@ -3,7 +3,6 @@ package io.bourse.gateway.business.consent;
 import io.bourse.accounts.data.Command;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.OperatorRequests.Block;
-import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.transport.identity.UserRequest;
 import io.bourse.schema.InstrumentState;
@@ -21,8 +20,8 @@ public final class Consents {
 
     private final StrictControls controls;
 
-    public Consents(final Registry registry) {
-        controls = new StrictControls(registry);
+    public Consents(final StrictControls controls) {
+        this.controls = controls;
     }
 
     public void resetPassword(final UserRequest call) {

@@ -30,12 +30,14 @@ public final class PresentCredentials {
     private final LoginDelays loginDelays;
     private final StrictControls controls;
 
-    public PresentCredentials(final Registry registry, final Users users, final Workers workers, final LoginDelays loginDelays) {
+    public PresentCredentials(
+        final Registry registry, final Users users, final Workers workers, final LoginDelays loginDelays,
+        final StrictControls controls) {
         this.registry = registry;
         this.users = users;
         this.workers = workers;
         this.loginDelays = loginDelays;
-        controls = new StrictControls(registry);
+        this.controls = controls;
     }
 
     /** Checks the password, which the request must have. */

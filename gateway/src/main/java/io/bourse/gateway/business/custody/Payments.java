@@ -33,12 +33,13 @@ public final class Payments {
     private final StrictControls controls;
 
     public Payments(
-        final ClusterRequests cluster, final Registry registry, final History history, final Overview overview) {
+        final ClusterRequests cluster, final Registry registry, final History history, final Overview overview,
+        final StrictControls controls) {
         this.cluster = cluster;
         this.registry = registry;
         this.history = history;
         this.overview = overview;
-        controls = new StrictControls(registry);
+        this.controls = controls;
     }
 
     /** Makes a payment, unless it repeats the deposit that this method returns. */
