@@ -10,6 +10,7 @@ import io.bourse.gateway.api.admin.ApprovalResource;
 import io.bourse.gateway.api.admin.AssetResource;
 import io.bourse.gateway.api.admin.AuditResource;
 import io.bourse.gateway.api.admin.BackOfficeResource;
+import io.bourse.gateway.api.admin.BankAccountResource;
 import io.bourse.gateway.api.admin.BankStatementResource;
 import io.bourse.gateway.api.admin.BookingResource;
 import io.bourse.gateway.api.admin.CorrectionResource;
@@ -73,6 +74,7 @@ import io.bourse.gateway.business.consent.Logins;
 import io.bourse.gateway.business.consent.PasswordChanges;
 import io.bourse.gateway.business.consent.PresentCredentials;
 import io.bourse.gateway.business.consent.StrictControls;
+import io.bourse.gateway.business.custody.Banks;
 import io.bourse.gateway.business.custody.Custody;
 import io.bourse.gateway.business.custody.CustodyWebhook;
 import io.bourse.gateway.business.custody.Funds;
@@ -270,6 +272,7 @@ public final class Wiring {
 
     private List<Route> resources(final boolean isForOperators) {
         final Consents consents = new Consents(controls);
+        final Banks banks = new Banks(cluster, registry, controls);
         return Stream.of(
             status.routes(),
             new CatalogueResource(catalogue).routes(),
@@ -290,7 +293,8 @@ public final class Wiring {
             new CustodyResource(catalogue, registry, users, history, new Payments(cluster, registry, history, overview, controls),
                 readYourWrites, isDemo, controls).routes(),
             new NetworkResource(catalogue, registry, custody).routes(),
-            new BankResource(cluster, catalogue, registry, users, controls).routes(),
+            new BankResource(catalogue, users, banks).routes(),
+            new BankAccountResource(catalogue, banks).routes(),
             new BankStatementResource(catalogue, registry, users, overview, readYourWrites).routes(),
             new BookingResource(catalogue, registry, users, overview, readYourWrites).routes(),
             new WalletResource(cluster, catalogue, registry, users, authenticator, custody, isDemo, controls).routes(),

@@ -79,11 +79,16 @@ public final class BankStatementResource {
     }
 
     private static LocalDate day(final Parameters parameters, final String name) {
-        final String text = parameters.required(name);
+        return day(parameters.required(name))
+            .orElseThrow(() -> RequestCode.OUT_OF_RANGE.error("The field " + name + " must be a date such as 2026-03-04."));
+    }
+
+    /** Parses a date of this century. */
+    static Optional<LocalDate> day(final String text) {
         try {
-            return LocalDate.parse(text.matches("20[0-9-]{8}") ? text : "");
+            return text.startsWith("20") ? Optional.of(LocalDate.parse(text)) : Optional.empty();
         } catch (final DateTimeParseException wrong) {
-            throw RequestCode.OUT_OF_RANGE.error("The field " + name + " must be a date such as 2026-03-04.");
+            return Optional.empty();
         }
     }
 

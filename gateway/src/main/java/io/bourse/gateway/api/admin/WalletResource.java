@@ -15,7 +15,6 @@ import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.api.rest.WalletAnswers.Network;
 import io.bourse.gateway.api.rest.WalletAnswers.Payout;
-import io.bourse.gateway.api.rest.WithdrawalAddressResource;
 import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.custody.AddressFormat;
 import io.bourse.gateway.business.custody.AssetTerms;
@@ -225,7 +224,7 @@ public final class WalletResource {
 
     private static long amount(final HttpCall call, final Asset asset, final String name) {
         call.parameters().required(name);
-        return WithdrawalAddressResource.amount(call, asset, name);
+        return AssetTerms.amount(call.parameters(), asset, name);
     }
 
     private Asset asset(final HttpCall call) {

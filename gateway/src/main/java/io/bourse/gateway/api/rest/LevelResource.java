@@ -6,6 +6,7 @@ import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.gateway.business.consent.StrictControls;
+import io.bourse.gateway.business.custody.AssetTerms;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
@@ -75,7 +76,7 @@ public final class LevelResource {
         final long number = number(call);
         final Asset asset = catalogue.asset(call.parameters().required("asset"));
         controls.execute(call,
-            new Command.SetLevelLimit(number, asset.assetId(), WithdrawalAddressResource.amount(call, asset, "per_day")));
+            new Command.SetLevelLimit(number, asset.assetId(), AssetTerms.amount(call.parameters(), asset, "per_day")));
         return text(levels().stream().filter(each -> each.level() == number).findFirst().orElseThrow());
     }
 

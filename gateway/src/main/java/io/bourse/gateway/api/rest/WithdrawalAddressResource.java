@@ -22,13 +22,13 @@ import io.bourse.gateway.transport.request.OrNull;
 import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.gateway.transport.request.Refusals;
 import io.bourse.gateway.transport.request.RequestCode;
-import io.bourse.gateway.transport.request.TradingCode;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
+import static io.bourse.gateway.business.custody.AssetTerms.amount;
 import static io.bourse.gateway.transport.http.Answering.many;
 import static io.bourse.gateway.transport.http.Answering.one;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
@@ -91,9 +91,10 @@ public final class WithdrawalAddressResource {
 
     private LimitsSet limit(final HttpCall call) {
         final Asset asset = catalogue.asset(call.parameters().required("symbol"));
-        final Command.SetLimit changes = new Command.SetLimit(asset.assetId(), amount(call, asset, "per_day"),
-            amount(call, asset, "approval_above"), amount(call, asset, "deposit_approval_above"),
-            amount(call, asset, "transfer_step"));
+        final Parameters given = call.parameters();
+        final Command.SetLimit changes = new Command.SetLimit(asset.assetId(), amount(given, asset, "per_day"),
+            amount(given, asset, "approval_above"), amount(given, asset, "deposit_approval_above"),
+            amount(given, asset, "transfer_step"));
         if (changes.perDay() == null && changes.approvalAbove() == null && changes.depositApprovalAbove() == null &&
             changes.transferStep() == null) {
             throw RequestCode.MISSING_FIELD.error("Give per_day, approval_above, deposit_approval_above or transfer_step.");
@@ -113,19 +114,6 @@ public final class WithdrawalAddressResource {
         final Function<Long, String> text = amount -> amount == null ? null : asset.amountText(amount);
         return new Limits(asset.symbol(), text.apply(limit.perDay()), text.apply(limit.approvalAbove()),
             text.apply(limit.depositApprovalAbove()), text.apply(limit.transferStep()));
-    }
-
-    /** The amount in minor units; null if the field is missing. */
-    public static Long amount(final HttpCall call, final Asset asset, final String name) {
-        final String text = call.parameters().text(name);
-        if (text != null && text.startsWith("-")) {
-            throw TradingCode.INVALID_AMOUNT.error("The " + name + " must not be negative.");
-        }
-        try {
-            return text == null ? null : (Long) asset.parseAmount(text);
-        } catch (final NumberFormatException ex) {
-            throw TradingCode.INVALID_AMOUNT.error("The " + name + " is not possible: " + ex.getMessage() + ".");
-        }
     }
 
     /** Parses the id of an address; 404 if the text is not one. */

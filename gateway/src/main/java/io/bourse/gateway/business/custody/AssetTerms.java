@@ -7,6 +7,7 @@ import io.bourse.client.Asset;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.business.users.RefusedException;
 import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.Limit;
@@ -60,6 +61,19 @@ public record AssetTerms(ClusterRequests cluster, Registry registry, Asset asset
 
     public RequestError offStep() {
         return TradingCode.INVALID_AMOUNT.error("The quantity must be a multiple of " + coins(limit().step()) + ".");
+    }
+
+    /** The amount in minor units; null if the field is missing. */
+    public static Long amount(final Parameters parameters, final Asset asset, final String name) {
+        final String text = parameters.text(name);
+        if (text != null && text.startsWith("-")) {
+            throw TradingCode.INVALID_AMOUNT.error("The " + name + " must not be negative.");
+        }
+        try {
+            return text == null ? null : (Long) asset.parseAmount(text);
+        } catch (final NumberFormatException ex) {
+            throw TradingCode.INVALID_AMOUNT.error("The " + name + " is not possible: " + ex.getMessage() + ".");
+        }
     }
 
     public static String exchangeHolding(final Asset asset) {
