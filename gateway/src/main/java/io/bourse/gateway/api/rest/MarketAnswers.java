@@ -1,6 +1,7 @@
 package io.bourse.gateway.api.rest;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.client.Instrument;
 import io.bourse.persistence.query.History;
 import tools.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
@@ -20,11 +21,22 @@ final class MarketAnswers {
     record Book(String symbol, String tickSize, String stepSize, Depth depth) {
     }
 
+    /** The last 24 hours, as market-data stores them. */
     @JsonNaming(LowerCamelCaseStrategy.class)
-    record Ticker(
+    record Statistics(
         String symbol, String firstPrice, String lastPrice, String high, String low, String priceChange,
         String priceChangePercent, String volume, String quoteVolume, String lastQuantity, long trades, long firstTradeId,
-        long lastTradeId, String bidPrice, String bidQuantity, String askPrice, String askQuantity) {
+        long lastTradeId) {
+    }
+
+    @JsonNaming(LowerCamelCaseStrategy.class)
+    record Ticker(
+        @JsonUnwrapped Statistics statistics, String bidPrice, String bidQuantity, String askPrice, String askQuantity) {
+
+        static Ticker of(final Instrument instrument, final Statistics statistics, final long[] best) {
+            return new Ticker(statistics, instrument.priceText(best[0]), instrument.quantityText(best[1]),
+                instrument.priceText(best[2]), instrument.quantityText(best[3]));
+        }
     }
 
     /** Market-data writes the same fields. */

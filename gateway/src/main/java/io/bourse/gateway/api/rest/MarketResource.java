@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.gateway.api.rest.MarketAnswers.Bar;
 import io.bourse.gateway.api.rest.MarketAnswers.Book;
 import io.bourse.gateway.api.rest.MarketAnswers.Depth;
+import io.bourse.gateway.api.rest.MarketAnswers.Statistics;
 import io.bourse.gateway.api.rest.MarketAnswers.Ticker;
 import io.bourse.gateway.api.rest.MarketAnswers.Trade;
 import io.bourse.gateway.trading.books.KlineInterval;
@@ -23,12 +24,11 @@ import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.StoredOrders;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.transport.http.Answering.many;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
@@ -118,23 +118,21 @@ public final class MarketResource {
     }
 
     private HttpAnswer tickers(final HttpCall call) {
-        final boolean isAll = call.parameters().text("symbol") == null;
-        final JsonNode tickers =
-            Json.tree(isAll ? marketData.tickers() : '[' + marketData.ticker(instrument(call).symbol()) + ']');
-        if (isAll && !CatalogueResource.wantsPerpetuals(call)) {
-            ((ArrayNode) tickers).removeIf(it -> catalogue.instrument(it.path("symbol").asString()).isPerpetual());
+        if (call.parameters().text("symbol") != null) {
+            final Statistics one = Json.read(marketData.ticker(instrument(call).symbol()), Statistics.class);
+            return HttpAnswer.ok(withBestPrices(List.of(one)).getFirst());
         }
-        final List<Instrument> instruments =
-            tickers.findValuesAsString("symbol").stream().map(symbol -> catalogue.instrument(symbol)).toList();
+        final Statistics[] all = Json.read(marketData.tickers(), Statistics[].class);
+        final boolean wantsPerpetuals = CatalogueResource.wantsPerpetuals(call);
+        return HttpAnswer.ok(withBestPrices(
+            Stream.of(all).filter(it -> wantsPerpetuals || !catalogue.instrument(it.symbol()).isPerpetual()).toList()));
+    }
+
+    private List<Ticker> withBestPrices(final List<Statistics> markets) {
+        final List<Instrument> instruments = markets.stream().map(it -> catalogue.instrument(it.symbol())).toList();
         final List<long[]> best = marketData.bestPrices(instruments);
-        for (int i = 0; i < instruments.size(); i++) {
-            final Instrument instrument = instruments.get(i);
-            final long[] prices = best.get(i);
-            ((ObjectNode) tickers.get(i))
-                .put("bidPrice", instrument.priceText(prices[0])).put("bidQuantity", instrument.quantityText(prices[1]))
-                .put("askPrice", instrument.priceText(prices[2])).put("askQuantity", instrument.quantityText(prices[3]));
-        }
-        return HttpAnswer.ok(isAll ? Json.convert(tickers, Ticker[].class) : Json.convert(tickers.get(0), Ticker.class));
+        return IntStream.range(0, markets.size()).mapToObj(i -> Ticker.of(instruments.get(i), markets.get(i), best.get(i)))
+            .toList();
     }
 
     private Instrument instrument(final HttpCall call) {
@@ -152,6 +150,6 @@ public final class MarketResource {
     private List<Book> books(final HttpCall call) {
         return catalogue.instruments().stream().limit(BOOKS_MAX).map(instrument ->
             new Book(instrument.symbol(), instrument.tickSizeText(), instrument.stepSizeText(),
-                Json.convert(Json.tree(marketData.depth(instrument.symbol(), BOOK_LEVELS)), Depth.class))).toList();
+                Json.read(marketData.depth(instrument.symbol(), BOOK_LEVELS), Depth.class))).toList();
     }
 }

@@ -53,6 +53,11 @@ public final class Json {
         return MAPPER.readTree(json);
     }
 
+    /** The same into a type; fails for a field that the type lacks. */
+    public static <T> T read(final String json, final Class<T> type) {
+        return MAPPER.readValue(json, type);
+    }
+
     /** Writes records, maps, lists, texts, numbers and flags as JSON. */
     public static byte[] bytes(final Object value) {
         return MAPPER.writeValueAsBytes(value);
