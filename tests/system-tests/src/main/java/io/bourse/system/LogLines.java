@@ -67,7 +67,7 @@ final class LogLines {
         new Expected("cut off an incomplete frame at the end"),
         new Expected("Redis does not respond, retrying|it lost data, everything is written again"),
         new Expected("nobody writes to Redis behind"),
-        new Expected("health: a projection cannot be read|closing (connection|WebSocket) of"),
+        new Expected("health: \\w+ cannot be read|closing (connection|WebSocket) of"),
         new Expected("lost the event stream, resuming at its live position", FaultKind.PAUSE_GATEWAY,
             FaultKind.ISOLATE_GATEWAY),
         // After a pause of more than ten seconds the Aeron components of a process time out, and the process ends.

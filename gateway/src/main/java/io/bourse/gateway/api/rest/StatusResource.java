@@ -19,8 +19,11 @@ import io.bourse.persistence.query.StoredOrders;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,6 +43,7 @@ public final class StatusResource {
     /** Account for the query to the members; any would do. */
     private static final long OPERATOR = 0;
     private static final long ANSWER_TIMEOUT_MS = 2_000;
+    private static final String UNDEFINED_TABLE = "42P01";
 
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
@@ -48,6 +52,7 @@ public final class StatusResource {
     private final MarketDataView marketData;
     private final StoredOrders storedOrders;
     private final Freshness freshness;
+    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
     private volatile boolean isDraining;
 
     public StatusResource(
@@ -79,8 +84,8 @@ public final class StatusResource {
         final boolean isOpen = registry.isKnownToBeOpen();
         // The exchange is healthy only if clients can also read its markets and receive updates.
         final Projection marketData = this.marketData.isSubscribed()
-            ? projection(this.marketData::appliedEventSequence) : Projection.UNREACHABLE;
-        final Projection history = projection(storedOrders::appliedEventSequence);
+            ? projection("Redis", this.marketData::appliedEventSequence) : Projection.UNREACHABLE;
+        final Projection history = projection("PostgreSQL", storedOrders::appliedEventSequence);
         final Optional<String> ownProblem =
             isDraining ? Optional.of(DRAINING) : users.masterKeyProblem().filter(problem -> isConnected && isOpen);
         final boolean isWell =
@@ -119,16 +124,21 @@ public final class StatusResource {
         return new Time(nowMs, nowMs);
     }
 
-    private Projection projection(final LongSupplier appliedEventSequence) {
+    private Projection projection(final String store, final LongSupplier appliedEventSequence) {
         try {
             final long applied = appliedEventSequence.getAsLong();
+            unreadable.remove(store);
             final boolean isFresh = freshness.isFresh(applied);
             final boolean isUnseen = applied > freshness.eventSequence();
             final boolean isAhead = isUnseen && applied > membersEventSequence() ||
                 (isUnseen || !isFresh) && cluster.isConnected() && registry.wasUndone(applied);
             return new Projection(isAhead ? "ahead" : isFresh ? "fresh" : "stale", applied);
         } catch (final RuntimeException ex) {
-            LOG.warn("health: a projection cannot be read: {}", ex.toString());
+            // At a first start, persistence has not created the tables yet.
+            final boolean isNew = ex.getCause() instanceof final SQLException sql && UNDEFINED_TABLE.equals(sql.getSQLState());
+            if (!isNew && unreadable.add(store)) {
+                LOG.warn("health: {} cannot be read: {}", store, ex.toString());
+            }
             return Projection.UNREACHABLE;
         }
     }
