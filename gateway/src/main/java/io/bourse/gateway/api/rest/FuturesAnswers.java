@@ -58,7 +58,7 @@ public final class FuturesAnswers {
 
     public record Market(
         String symbol, String base, String quote, String state, @JsonUnwrapped Prices prices, int defaultLeverage,
-        List<Bracket> brackets, Map<String, String> terms, @OrMissing Restrictions restrictions) {
+        List<Bracket> brackets, Map<String, String> terms, Restrictions restrictions) {
 
         public static Market of(final Instrument it, final ControlledPerpetual controlled) {
             final Perpetual market = controlled.market();
@@ -70,7 +70,7 @@ public final class FuturesAnswers {
             }).toList();
             return new Market(it.symbol(), it.base().symbol(), it.quote().symbol(), it.state().name(),
                 Prices.of(it, market.mark()), market.defaultLeverage(), brackets, TermFields.texts(it, controlled),
-                controlled.controls() == null ? null : Restrictions.of(it, controlled.controls()));
+                Restrictions.of(it, controlled.controls()));
         }
     }
 

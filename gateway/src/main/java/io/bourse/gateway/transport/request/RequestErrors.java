@@ -121,9 +121,6 @@ public final class RequestErrors {
 
     /** The error of a lookup that has found no order. It is final for requests whose deadline lies before its time. */
     public static RequestError asOf(final RequestError unknownOrder, final OrderPage lookup) {
-        if (lookup.timestampNs() == 0) {
-            return unknownOrder;
-        }
         return unknownOrder.with(Map.of(AS_OF, TimeUnit.NANOSECONDS.toMillis(lookup.timestampNs())));
     }
 }
