@@ -761,7 +761,7 @@
   <sbe:message name="FollowEvents" id="43" description="Subscribes the session of a gateway to the live feed, and may be repeated. The response is an empty LivePacket">
     <field name="reserved" id="1" type="int64"/>
   </sbe:message>
-  <sbe:message name="SetEventFormat" id="44" description="Sent by a tool of an operator; the response is EventFormatReply">
+  <sbe:message name="SetEventFormat" id="44" description="An operator chose the format of events; only in the logs of releases before 0.13">
     <field name="correlationId" id="1" type="int64"/>
     <field name="format" id="2" type="EventFormat" description="The format of later events; 255 (null) changes nothing"/>
   </sbe:message>
@@ -878,10 +878,7 @@
     <field name="endPosition" id="2" type="int64"/>
     <data name="packet" id="3" type="bytes" description="Empty if the message only says where the stream ends"/>
   </sbe:message>
-  <sbe:message name="EventFormatReply" id="81" description="The format in which events are recorded">
-    <field name="correlationId" id="1" type="int64"/>
-    <field name="format" id="2" type="EventFormat"/>
-  </sbe:message>
+  <!-- The id 81 is retired. -->
   <sbe:message name="MarketPiece" id="88" description="A bounded part of the markets as they are after an event. It repeats the cursor of its query">
     <field name="eventSequence" id="1" type="int64"/>
     <field name="timestampNs" id="2" type="int64" description="Engine time"/>

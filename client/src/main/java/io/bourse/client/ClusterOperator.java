@@ -12,19 +12,14 @@ import io.bourse.config.PrincipalKey;
 import io.bourse.media.EgressStreams;
 import io.bourse.schema.AccountsCommandEncoder;
 import io.bourse.schema.AccountsReplyDecoder;
-import io.bourse.schema.EventFormat;
-import io.bourse.schema.EventFormatReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryAccountsEncoder;
-import io.bourse.schema.SetEventFormatEncoder;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.collections.MutableReference;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -138,30 +133,6 @@ public final class ClusterOperator implements AutoCloseable {
         } catch (final AeronException nobodyLeads) {
             throw new IllegalStateException("no snapshot, since no leader responds: " + nobodyLeads.getMessage(), nobodyLeads);
         }
-    }
-
-    /**
-     * Sets the format in which the members record later events, and returns the format in force. The null value only asks.
-     *
-     * @throws IllegalStateException if no leader responds; one of release 0.9 or earlier never does
-     */
-    public EventFormat eventFormat(final EventFormat wanted) {
-        final UnsafeBuffer message =
-            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + SetEventFormatEncoder.BLOCK_LENGTH]);
-        new SetEventFormatEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder()).correlationId(REQUEST_ID)
-            .format(wanted);
-        final MutableReference<EventFormat> format = new MutableReference<>();
-        try (AeronCluster session = open((_, _, buffer, offset, _, _) ->
-            format.set(new EventFormatReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).format()))) {
-            await(() -> session.offer(message, 0, message.capacity()) > 0);
-            await(() -> session.pollEgress() > 0 && format.get() != null);
-        } catch (final AeronException nobodyLeads) {
-            throw new IllegalStateException("no leader responds: " + nobodyLeads.getMessage(), nobodyLeads);
-        }
-        if (format.get() == null) {
-            throw new IllegalStateException("the leader does not respond: it is busy, or of a release before 0.10");
-        }
-        return format.get();
     }
 
     /**

@@ -2,7 +2,6 @@ package io.bourse.deploy;
 
 import io.bourse.config.ClusterKey;
 import io.bourse.config.Principal;
-import io.bourse.deploy.admin.EventFormatCommand;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.DataOption;
 import io.bourse.deploy.config.ExchangeOptions;
@@ -43,7 +42,7 @@ import java.nio.file.Path;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
-        InstallCommand.class, PromoteCommand.class, EventFormatCommand.class, HandoverCommand.class, RepairCommand.class,
+        InstallCommand.class, PromoteCommand.class, HandoverCommand.class, RepairCommand.class,
         ResolveCommand.class, EarlierNames.Status.class, EarlierNames.Top.class, EarlierNames.Snapshot.class,
         EarlierNames.Audit.class, EarlierNames.Down.class, EarlierNames.Shutdown.class},
     description = "Runs an exchange with a process for each role, and manages its members.")
@@ -54,7 +53,7 @@ public final class ClusterCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: up, kill-leader, kill, start, handover, "
-            + "restart, replace, backup, restore, resolve, init, install, promote, event-format or key");
+            + "restart, replace, backup, restore, resolve, init, install, promote or key");
     }
 
     @Command(name = "up", mixinStandardHelpOptions = true, description = "Starts every process that is not running, and " +

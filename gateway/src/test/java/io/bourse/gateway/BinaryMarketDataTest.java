@@ -59,9 +59,7 @@ class BinaryMarketDataTest {
 
     @BeforeAll
     static void start() throws Exception {
-        // Compact events fill a segment after far fewer orders than packed ones.
-        exchange = TestExchange.start("--segment-length", "4", "--event-history", "0", "--housekeeping-interval", "1",
-            "--first-event-format", "compact");
+        exchange = TestExchange.start("--segment-length", "4", "--event-history", "0", "--housekeeping-interval", "1");
         exchange.defineAssets("BIN", "QUO");
         exchange.defineMarket("BIN", "QUO");
         gateway = exchange.gateway(2, "--binary-port", "0", "--report-memory", "1", "--binary-requests-per-second", "1000000");
@@ -110,7 +108,7 @@ class BinaryMarketDataTest {
     void shouldNameTheOldestReportWhenEarlierOnesWereRemoved() throws Exception {
         final RestClient user = exchange.trader();
         try (PolledClient trader = new PolledClient(user, gateway.binaryPort())) {
-            trader.exchangeOrders(18, 500);
+            trader.exchangeOrders(120, 500);
         }
         final long oldest;
         // A replay in progress keeps the member from removing events, so the test watches its files.

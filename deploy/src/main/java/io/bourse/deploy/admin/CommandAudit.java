@@ -69,7 +69,6 @@ public final class CommandAudit implements IExecutionStrategy {
         return AUDITED.contains(command.getCommandName())
             || command.getCommandName().equals("down") && command.getParseResult().hasMatchedOption("--snapshot")
             || command.getCommandName().equals("resolve") && command.getParseResult().hasMatchedOption("--keep")
-            || command.getCommand() instanceof final EventFormatCommand format && format.isInstruction()
             || command.getCommand() instanceof final WalletCommand wallet && wallet.isInstruction();
     }
 

@@ -153,7 +153,6 @@ final class ReleasedDataSystemTest {
             running.awaitReady();
             assertEquals(List.of("", "DEADLINE_EXCEEDED", ""), codesOfNewRequests(running));
             assertServesReleasedGateway(running);
-            assertTrue(present(running, "cluster", "event-format", "compact").ok().output().contains("compact"));
             stored.assertTradesOn(running);
             present(running, "cluster", "audit").ok();
         }
@@ -219,8 +218,6 @@ final class ReleasedDataSystemTest {
             running.awaitReady();
             stored.assertWhole(running, atKill);
             assertServesReleasedGateway(running);
-            assertTrue(present(running, "cluster", "event-format").output().contains(format));
-            present(running, "cluster", "event-format", "packed").ok();
             present(running, "snapshot").ok();
             stored.assertTradesOn(running);
             present(running, "cluster", "audit").ok();
