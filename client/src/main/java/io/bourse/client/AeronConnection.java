@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -86,11 +85,6 @@ public final class AeronConnection implements AutoCloseable {
 
     /** Like {@link #connect(String, ClusterEndpoints)}, with the way in which an embedded driver waits. */
     public static AeronConnection connect(final String aeronDirectory, final ClusterEndpoints endpoints, final Waiting waiting) {
-        return open(aeronDirectory, directory -> MediaDriverSettings.context(directory, endpoints), waiting);
-    }
-
-    private static AeronConnection open(
-        final String aeronDirectory, final Function<String, MediaDriver.Context> settings, final Waiting waiting) {
         if (aeronDirectory != null && !aeronDirectory.isBlank()) {
             final Aeron.Context context = new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)
@@ -99,7 +93,7 @@ public final class AeronConnection implements AutoCloseable {
                 .errorHandler(AeronConnection::onError);
             return new AeronConnection(null, Aeron.connect(context), aeronDirectory);
         }
-        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(settings), waiting);
+        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(endpoints), waiting);
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
@@ -114,16 +108,6 @@ public final class AeronConnection implements AutoCloseable {
             CloseHelper.quietClose(driver);
             throw failure;
         }
-    }
-
-    /**
-     * Connects to a media driver, with packets that fit any network.
-     *
-     * @deprecated use {@link #connect(String, ClusterEndpoints)}; all profiles wait for work in the same way
-     */
-    @Deprecated(since = "0.8.0")
-    public static AeronConnection connect(final String aeronDirectory, final io.bourse.wire.Profile profile) {
-        return open(aeronDirectory, directory -> MediaDriverSettings.context(directory, false), Waiting.PROMPT);
     }
 
     /** Creates an idle strategy for an agent that sends or receives through this connection. */
@@ -199,11 +183,11 @@ public final class AeronConnection implements AutoCloseable {
         CloseHelper.closeAll(AeronConnection::onError, driver == null ? null : driver::detach, aeron, driver);
     }
 
-    private static MediaDriver.Context driverContext(final Function<String, MediaDriver.Context> settings) {
+    private static MediaDriver.Context driverContext(final ClusterEndpoints endpoints) {
         final String name = DIRECTORY_PREFIX + UUID.randomUUID();
         final Path directory = MediaDriverSettings.directory(name, Path.of(System.getProperty("java.io.tmpdir"), name));
         deleteAbandoned(directory.getParent().toFile());
-        return settings.apply(directory.toString())
+        return MediaDriverSettings.context(directory.toString(), endpoints)
             .asyncExecutorEnabled(false)
             .errorHandler(AeronConnection::onError);
     }

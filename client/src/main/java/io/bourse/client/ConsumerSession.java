@@ -70,17 +70,6 @@ public final class ConsumerSession implements AutoCloseable {
         this.retryAtNs = System.nanoTime();
     }
 
-    /**
-     * The same with the types of release 0.4.0.
-     *
-     * @deprecated use the types of {@code io.bourse.config}
-     */
-    @Deprecated(since = "0.8.0")
-    public ConsumerSession(
-        final Aeron aeron, final io.bourse.wire.ClusterEndpoints endpoints, final io.bourse.wire.PrincipalKey key) {
-        this(aeron, endpoints.current(), key.current());
-    }
-
     /** Confirms that the events before this stream position are stored. Sent at most once a second. */
     public void confirm(final long nextPosition) {
         position = nextPosition;

@@ -480,42 +480,4 @@ public final class EventStreamReader implements AutoCloseable {
         lastEventNs = nowNs;
         silenceNs = SILENCE_NS_MIN;
     }
-
-    // ---- for programs of release 0.4.0
-
-    /**
-     * Takes the types of release 0.4.0.
-     *
-     * @deprecated use the types of {@code io.bourse.config}
-     */
-    @Deprecated(since = "0.8.0")
-    public EventStreamReader(
-        final Aeron aeron, final io.bourse.wire.ClusterEndpoints endpoints, final io.bourse.wire.PrincipalKey key,
-        final EventCheckpoint from, final EventHandler handler) {
-        this(aeron, endpoints.current(), key.current(), from, handler);
-    }
-
-    /**
-     * Takes the types of release 0.4.0.
-     *
-     * @deprecated use the types of {@code io.bourse.config}
-     */
-    @Deprecated(since = "0.8.0")
-    public static EventStreamReader fromLiveEnd(
-        final Aeron aeron, final io.bourse.wire.ClusterEndpoints endpoints, final io.bourse.wire.PrincipalKey key,
-        final EventHandler handler) {
-        return fromLiveEnd(aeron, endpoints.current(), key.current(), handler);
-    }
-
-    /**
-     * Takes the types of release 0.4.0.
-     *
-     * @deprecated use the types of {@code io.bourse.config}
-     */
-    @Deprecated(since = "0.8.0")
-    public static EventStreamReader impatient(
-        final Aeron aeron, final io.bourse.wire.ClusterEndpoints endpoints, final io.bourse.wire.PrincipalKey key,
-        final EventCheckpoint from, final EventHandler handler) {
-        return impatient(aeron, endpoints.current(), key.current(), from, handler);
-    }
 }

@@ -67,24 +67,6 @@ public record Instrument(
         rules = Collections.unmodifiableMap(all);
     }
 
-    /**
-     * An instrument with the rules of release 0.4.0.
-     *
-     * @deprecated pass a map of {@link InstrumentRule}
-     */
-    @Deprecated(since = "0.8.0")
-    public Instrument(
-        final int instrumentId, final String symbol, final Asset base, final Asset quote, final long tickQuoteUnits,
-        final long lotBaseUnits, final long quoteUnitsPerTickLot, final long minQuantityLots, final long maxQuantityLots,
-        final long maxPriceTicks, final long minNotional, final long maxNotional, final int makerFeePpm, final int takerFeePpm,
-        final int priceRangeBasisPoints, final InstrumentState state) {
-        this(instrumentId, symbol, base, quote, tickQuoteUnits, lotBaseUnits, quoteUnitsPerTickLot, maxPriceTicks, state,
-            Map.of(InstrumentRule.MIN_QUANTITY_LOTS, minQuantityLots, InstrumentRule.MAX_QUANTITY_LOTS, maxQuantityLots,
-                InstrumentRule.MIN_NOTIONAL, minNotional, InstrumentRule.MAX_NOTIONAL, maxNotional,
-                InstrumentRule.MAKER_FEE_PPM, (long) makerFeePpm, InstrumentRule.TAKER_FEE_PPM, (long) takerFeePpm,
-                InstrumentRule.PRICE_RANGE_BASIS_POINTS, (long) priceRangeBasisPoints), null, null);
-    }
-
     /** The instrument that an event defines. */
     public static Instrument of(final InstrumentDefinedDecoder event, final Asset base, final Asset quote) {
         final Map<InstrumentRule, Long> rules = new EnumMap<>(InstrumentRule.class);

@@ -1,8 +1,5 @@
 package io.bourse.config;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -39,25 +36,5 @@ public final class BackgroundPriority {
     /** Like {@link #prefix}, for a process that is also the first to be killed if the host runs out of memory. */
     public static List<String> expendablePrefix() {
         return List.of("/bin/sh", "-c", DETACH, KILL_FIRST + LOWER);
-    }
-
-    /**
-     * Gives the session of a process the usual or the lower priority. Each backend of PostgreSQL opens a session of its own.
-     *
-     * @return false if the system has no such priority, or does not allow a change at this moment
-     * @deprecated Bourse gives a process its priority once, with {@link #prefix}
-     */
-    @Deprecated(since = "0.12.0")
-    public static boolean setSession(final long pid, final boolean isUsual) {
-        final Path file = Path.of("/proc/" + pid + "/autogroup");
-        final String nice = isUsual ? "0" : NICE;
-        try {
-            if (!Files.readString(file).strip().endsWith("nice " + nice)) {
-                Files.writeString(file, nice);
-            }
-            return true;
-        } catch (final IOException refused) {
-            return false;
-        }
     }
 }

@@ -41,32 +41,6 @@ public record NewOrder(
     long sessionId, boolean cancelOnDisconnect, String clientOrderId, Entry entry, Map<OrderLabel, Long> labels,
     Set<OrderFlag> flags) {
 
-    /** An order without flags, as in release 0.9. */
-    @Deprecated
-    public NewOrder(
-        final OrderType type, final TimeInForce timeInForce, final long priceTicks, final long quantityLots,
-        final long quoteAmount, final long stopPriceTicks, final int trailingDeltaBasisPoints, final long displayLots,
-        final long expireTimeNs, final SelfTradePrevention selfTradePrevention, final long sessionId,
-        final boolean cancelOnDisconnect, final String clientOrderId, final Entry entry, final Map<OrderLabel, Long> labels) {
-        this(type, timeInForce, priceTicks, quantityLots, quoteAmount, stopPriceTicks, trailingDeltaBasisPoints, displayLots,
-            expireTimeNs, selfTradePrevention, sessionId, cancelOnDisconnect, clientOrderId, entry, labels, Set.of());
-    }
-
-    /**
-     * Creates an order without labels.
-     *
-     * @deprecated give the labels, or {@code Map.of()}
-     */
-    @Deprecated
-    public NewOrder(
-        final OrderType type, final TimeInForce timeInForce, final long priceTicks, final long quantityLots,
-        final long quoteAmount, final long stopPriceTicks, final int trailingDeltaBasisPoints, final long displayLots,
-        final long expireTimeNs, final SelfTradePrevention selfTradePrevention, final long sessionId,
-        final boolean cancelOnDisconnect, final String clientOrderId, final Entry entry) {
-        this(type, timeInForce, priceTicks, quantityLots, quoteAmount, stopPriceTicks, trailingDeltaBasisPoints, displayLots,
-            expireTimeNs, selfTradePrevention, sessionId, cancelOnDisconnect, clientOrderId, entry, Map.of());
-    }
-
     /**
      * Terms that apply only on entry. Open orders and orders of a list have {@link #NONE}.
      *

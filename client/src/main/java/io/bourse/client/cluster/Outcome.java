@@ -48,35 +48,6 @@ public record Outcome(
     SelfTradePrevention selfTradePrevention) {
 
     /**
-     * Creates an outcome without a mode of self-trade prevention.
-     *
-     * @deprecated pass the mode too, or null
-     */
-    @Deprecated
-    public Outcome(
-        final ResultCode code, final long subjectId, final OrderStatus status, final long executedLots, final long executedQuote,
-        final long remainingLots, final int count, final long available, final long locked, final long timestampNs,
-        final long eventSequence, final List<Fill> fills, final long priceTicks, final List<RejectedQuote> rejectedQuotes,
-        final List<Change> changes) {
-        this(code, subjectId, status, executedLots, executedQuote, remainingLots, count, available, locked, timestampNs,
-            eventSequence, fills, priceTicks, rejectedQuotes, changes, null);
-    }
-
-    /**
-     * Creates an outcome without changes.
-     *
-     * @deprecated pass the changes too
-     */
-    @Deprecated
-    public Outcome(
-        final ResultCode code, final long subjectId, final OrderStatus status, final long executedLots, final long executedQuote,
-        final long remainingLots, final int count, final long available, final long locked, final long timestampNs,
-        final long eventSequence, final List<Fill> fills, final long priceTicks, final List<RejectedQuote> rejectedQuotes) {
-        this(code, subjectId, status, executedLots, executedQuote, remainingLots, count, available, locked, timestampNs,
-            eventSequence, fills, priceTicks, rejectedQuotes, List.of(), null);
-    }
-
-    /**
      * An order at the time when it was amended or cancelled.
      *
      * @param orderId      its id
@@ -91,17 +62,6 @@ public record Outcome(
     public record Change(
         long orderId, long accountId, int instrumentId, long priceTicks, long quantityLots, long executedLots,
         boolean isCancelled, String clientOrderId) {
-        /**
-         * Creates a change of an order without a client order id.
-         *
-         * @deprecated pass the client order id too
-         */
-        @Deprecated
-        public Change(
-            final long orderId, final long accountId, final int instrumentId, final long priceTicks, final long quantityLots,
-            final long executedLots, final boolean isCancelled) {
-            this(orderId, accountId, instrumentId, priceTicks, quantityLots, executedLots, isCancelled, "");
-        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.bourse.gateway.api.fix;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.InstrumentRule;
 import io.bourse.gateway.testing.Fuzzer;
 import io.bourse.gateway.transport.http.HttpErrors;
 import io.bourse.gateway.transport.request.RequestError;
@@ -22,6 +23,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -30,11 +32,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Coverage-guided fuzzing of what reads FIX. The messages of a stream must not depend on TCP segments, and the readers of
  * logons and orders may throw only what the session answers with a reject.
  */
-@SuppressWarnings("deprecation")
 @Tag("fuzzing")
 public final class FixFuzzTest {
     private static final Instrument MARKET = new Instrument(1, "A_Q", new Asset(1, "A", 3), new Asset(2, "Q", 6), 10_000, 1, 10,
-        1, 1_000_000, 1_000_000, 0, Long.MAX_VALUE, 0, 0, 0, InstrumentState.TRADING);
+        1_000_000, InstrumentState.TRADING, Map.of(InstrumentRule.MIN_QUANTITY_LOTS, 1L,
+            InstrumentRule.MAX_QUANTITY_LOTS, 1_000_000L, InstrumentRule.MAX_NOTIONAL, Long.MAX_VALUE), null, null);
     private static DataDictionary dictionary;
 
     @Test
