@@ -31,7 +31,7 @@ public final class ClusterEventSource implements EventSource {
         this.reader = reader;
         this.session = session;
         if (handler instanceof final MarketLoader loader) {
-            pieces = new PieceRequester(PieceRequester.FULL_PIECES, System.nanoTime());
+            pieces = new PieceRequester(PieceRequester.FULL_PIECES);
             pieces.add(loader);
         }
     }
@@ -58,7 +58,7 @@ public final class ClusterEventSource implements EventSource {
             throw new AgentTerminationException("the Aeron client is closed, its media driver is gone");
         }
         session.poll();
-        reader.onLeader(session.leaderId(), false);
+        reader.onLeader(session.leaderId());
         final int count = limit == 0 ? 0 : read(limit);
         if (leaderEndPosition == Aeron.NULL_VALUE && session.leaderId() != Aeron.NULL_VALUE) {
             leaderEndPosition = reader.pollEndPosition(session.leaderId());

@@ -138,7 +138,7 @@ public final class ClusterOperator implements AutoCloseable {
     /**
      * Queries users or custody; the module {@code accounts} encodes it.
      *
-     * @throws IllegalStateException if no leader answers; one of release 0.8 never does
+     * @throws IllegalStateException if no leader answers
      */
     public AccountsReply queryAccounts(final byte[] find) {
         return queryAccounts(List.of(find)).getFirst();
@@ -205,7 +205,7 @@ public final class ClusterOperator implements AutoCloseable {
             accountsAnswers.awaited = firstId + messages.size();
         }
         closeAccountsSession();
-        throw new IllegalStateException("the leader does not respond: it is busy, or of a release before 0.9");
+        throw new IllegalStateException("the leader does not respond");
     }
 
     private void closeAccountsSession() {

@@ -250,20 +250,19 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     /**
-     * Moves the reader to a new leader or away from it. It does so once: if that fails, it stays with any member that answers.
+     * Moves the reader away from a new leader, because a follower has more time to serve it. It does so once: if that fails, it
+     * stays with any member that responds.
      *
-     * @param newLeaderId    -1 if it is unknown
-     * @param isLeaderWanted the leader has the events first; a follower has more time to serve them
+     * @param newLeaderId -1 if it is unknown
      */
-    public void onLeader(final int newLeaderId, final boolean isLeaderWanted) {
+    public void onLeader(final int newLeaderId) {
         if (newLeaderId == leaderId || newLeaderId == Aeron.NULL_VALUE || isLive || !isFollowing()) {
             return;
         }
         leaderId = newLeaderId;
-        if (isLeaderWanted != (memberId == leaderId) && members.memberCount() > 1) {
+        if (memberId == leaderId && members.memberCount() > 1) {
             member.fail("member " + leaderId + " leads");
             changeMember(System.nanoTime());
-            memberId = isLeaderWanted ? leaderId : memberId;
             nextAttemptNs = System.nanoTime();
         }
     }

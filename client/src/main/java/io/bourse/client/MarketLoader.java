@@ -1,8 +1,8 @@
 package io.bourse.client;
 
 /**
- * A reader of the event stream that gets the earlier state of the markets in pieces. A leader of release 0.10 or earlier writes a
- * market snapshot into the stream instead, so a loader must accept that too. The thread of the events calls all methods.
+ * A reader of the event stream that gets the earlier state of the markets in pieces. If it has no recorded event to begin with, a
+ * consumer gets a market snapshot in the stream instead. The thread of the events calls all methods.
  */
 public interface MarketLoader {
     /** The piece to ask for now; null if none is needed. */

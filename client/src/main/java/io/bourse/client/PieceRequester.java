@@ -3,8 +3,6 @@ package io.bourse.client;
 import io.bourse.schema.MarketPart;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryMarketPieceEncoder;
-import io.bourse.schema.RequestMarketSnapshotEncoder;
-import io.bourse.wire.MarketPieces;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -31,7 +29,6 @@ public final class PieceRequester {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     /** How long a reader should let its events wait for a reply. */
     private static final long REPLY_NS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long SNAPSHOT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     /** Pieces that wait for their event. Further ones count as lost. */
     private static final int EARLY_PIECES_MAX = 64;
 
@@ -39,19 +36,16 @@ public final class PieceRequester {
         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + QueryMarketPieceEncoder.BLOCK_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final QueryMarketPieceEncoder query = new QueryMarketPieceEncoder();
-    private final RequestMarketSnapshotEncoder snapshotRequest = new RequestMarketSnapshotEncoder();
     private final List<MarketLoader> loaders = new ArrayList<>();
     private final ArrayDeque<MarketPiece> earlyPieces = new ArrayDeque<>();
     private final int entriesMax;
     private MarketCursor asked;
     private long askedNs;
-    private long snapshotNs;
     private long eventSequence;
 
     /** Creates a requester of pieces with at most this many orders, levels, assets or instruments. */
-    public PieceRequester(final int entriesMax, final long nowNs) {
+    public PieceRequester(final int entriesMax) {
         this.entriesMax = entriesMax;
-        snapshotNs = nowNs;
     }
 
     /** Adds a loader. It is served when those before it need nothing. */
@@ -117,19 +111,6 @@ public final class PieceRequester {
         if (isSent) {
             asked = cursor;
             askedNs = nowNs;
-            askEarlierRelease(sender, nowNs);
-        }
-    }
-
-    /** The rules in force answer either the query or this request, so a slow leader is never taken for an old one. */
-    private void askEarlierRelease(final Sender sender, final long nowNs) {
-        if (nowNs - snapshotNs < 0) {
-            return;
-        }
-        snapshotRequest.wrapAndApplyHeader(message, 0, header).reserved(MarketPieces.ONLY_WITHOUT_PIECES);
-        final boolean isSent = sender.send(message, 0, snapshotRequest.limit());
-        if (isSent) {
-            snapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
         }
     }
 

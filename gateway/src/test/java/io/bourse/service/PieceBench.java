@@ -216,7 +216,7 @@ public final class PieceBench {
 
         private Reader(final MarketLoader loader, final Consumer<DirectBuffer> listener, final int entriesMax) {
             this.listener = listener;
-            requester = new PieceRequester(entriesMax, nowNs);
+            requester = new PieceRequester(entriesMax);
             requester.add(loader);
         }
 

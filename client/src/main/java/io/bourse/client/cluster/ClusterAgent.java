@@ -54,7 +54,7 @@ public final class ClusterAgent implements AutoCloseable {
         final RequestQueue queue = new RequestQueue(gatewayEpoch, requestDeadlineNs, clock);
         final WakeableIdleStrategy waiter = transport.idleStrategy(core);
         queue.wakeWith(waiter::wake);
-        follower = new EventFollower(transport, new PieceRequester(transport.pieceEntriesMax(), clock.nanoTime()));
+        follower = new EventFollower(transport, new PieceRequester(transport.pieceEntriesMax()));
         agent = new SessionAgent(gatewayId, transport, gatewayEpoch, clock, queue, follower, waiter);
         requests = new ClusterRequests(queue, gatewayId, agent::isActive);
         runner = new AgentRunner(waiter, ClusterAgent::onError, null, agent);

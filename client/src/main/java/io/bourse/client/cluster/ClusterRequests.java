@@ -145,7 +145,7 @@ public final class ClusterRequests {
         });
     }
 
-    /** Cancels an order unless it has traded. A leader of release 0.8 does not know this, see {@link #depositPlayMoney}. */
+    /** Cancels an order unless it has traded. */
     public CompletableFuture<Outcome> cancelUnfilledOrder(final long accountId, final long orderId) {
         return command(RequestKind.CANCEL, CancelUnfilledOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final CancelUnfilledOrderEncoder message =
@@ -273,11 +273,7 @@ public final class ClusterRequests {
         });
     }
 
-    /**
-     * Deposits play money; a real exchange answers WRONG_EXCHANGE_KIND. Call it only after {@link #exchangeKind} or
-     * {@link OperatorRequests#declareExchangeKind} has been answered: a leader of release 0.8 does not know this command, and all
-     * later commands would wait behind it.
-     */
+    /** Deposits play money; a real exchange responds with WRONG_EXCHANGE_KIND. */
     public CompletableFuture<Outcome> depositPlayMoney(
         final long accountId, final int assetId, final long amount, final UUID idempotencyId) {
         return command(DepositPlayMoneyEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
@@ -329,9 +325,9 @@ public final class ClusterRequests {
         });
     }
 
-    /** Sets the mode of the account's later orders that name none. Fails with NO_LEADER while a member of release 0.9 leads. */
+    /** Sets the mode of the account's later orders that name none. */
     public CompletableFuture<Outcome> setSelfTradePrevention(final long accountId, final SelfTradePrevention mode) {
-        return command(RequestKind.COMMAND_SINCE_0_10, SetSelfTradePreventionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(SetSelfTradePreventionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final SetSelfTradePreventionEncoder message =
                 new SetSelfTradePreventionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
@@ -393,14 +389,14 @@ public final class ClusterRequests {
         });
     }
 
-    /** Queries the kind of the exchange. A leader of release 0.8 does not answer, so the future fails at its deadline. */
+    /** Queries the kind of the exchange. */
     public CompletableFuture<ExchangeKind> exchangeKind() {
         return query(ExchangeKind.class, QueryExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) ->
             header(new QueryExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).header(),
                 correlationId, OPERATOR));
     }
 
-    /** Queries a limit of the engine. A leader of release 0.8 does not answer. */
+    /** Queries a limit of the engine. */
     public CompletableFuture<LimitState> limit(final Limit limit) {
         return query(LimitState.class, QueryLimitEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final QueryLimitEncoder message = new QueryLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
@@ -419,7 +415,7 @@ public final class ClusterRequests {
         });
     }
 
-    /** Queries users or custody; the module {@code accounts} encodes it. A leader of release 0.8 does not answer. */
+    /** Queries users or custody; the module {@code accounts} encodes it. */
     public CompletableFuture<AccountsReply> queryAccounts(final byte[] find) {
         final int length = QueryAccountsEncoder.BLOCK_LENGTH + QueryAccountsEncoder.findHeaderLength() + find.length;
         return query(AccountsReply.class, length, (buffer, correlationId) -> {
@@ -430,10 +426,7 @@ public final class ClusterRequests {
         });
     }
 
-    /**
-     * Changes users or custody. Send it only after {@link #queryAccounts} has had an answer: a leader of release 0.8 drops it,
-     * and then executes no later command of this gateway.
-     */
+    /** Changes users or custody. */
     public CompletableFuture<Outcome> changeAccounts(final byte[] command) {
         final int length = AccountsCommandEncoder.BLOCK_LENGTH + AccountsCommandEncoder.commandHeaderLength() + command.length;
         return command(length, (buffer, correlationId) -> {
@@ -466,8 +459,7 @@ public final class ClusterRequests {
 
     /**
      * Sends a request of a client session with a deadline: an engine time in ns since the epoch, or {@link RequestDeadline#NONE}.
-     * A late request uses up its number and has the result DEADLINE_EXCEEDED. While a member of release 0.9 leads, a request with
-     * a deadline is {@link ClientSessionListener#onNotSent not sent}.
+     * A late request uses up its number and has the result DEADLINE_EXCEEDED.
      */
     public boolean sendNumbered(final MutableDirectBuffer message, final int length, final long deadlineNs) {
         return queue.offerNumbered(RequestQueue.NUMBERED, message, length, deadlineNs);
@@ -514,11 +506,6 @@ public final class ClusterRequests {
     /** Whether the session with the leader is active. */
     public boolean isConnected() {
         return connected.getAsBoolean();
-    }
-
-    /** Whether the members are known to run the rules of release 0.12 or later. Once true, it stays so. */
-    public boolean hasRulesOf012() {
-        return queue.ruleLevel != ReplyAdapter.EARLIER_RULES;
     }
 
     /** Used share of the ring buffer of unsent requests, 0 to 1. At 1 requests fail with BUSY. */
@@ -569,16 +556,10 @@ public final class ClusterRequests {
     /**
      * Open orders of an account, up to date with the given event and report; {@code more} is true if another page follows.
      * For {@link ClusterRequests#openOrder}, {@code timestampNs} is the engine's time: no command with an earlier deadline is
-     * executed after the lookup. It is 0 for other queries, and while a member of release 0.9 leads.
+     * executed after the lookup. It is 0 for other queries.
      */
     public record OrderPage(
         ResultCode code, long eventSequence, long reportNumber, boolean more, List<OpenOrder> orders, long timestampNs) {
-        /** Creates a page without a time. */
-        public OrderPage(
-            final ResultCode code, final long eventSequence, final long reportNumber, final boolean more,
-            final List<OpenOrder> orders) {
-            this(code, eventSequence, reportNumber, more, orders, 0);
-        }
     }
 
     /** An order of a list. All orders of a list have the session of the first. */

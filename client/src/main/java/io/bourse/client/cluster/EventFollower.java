@@ -73,13 +73,6 @@ final class EventFollower implements AutoCloseable {
         return reader != null && reader.isLive();
     }
 
-    /** Follows the recording of a leader of release 0.9 or earlier, which sends no live feed. */
-    void onLeader(final int leaderId) {
-        if (reader != null) {
-            reader.onLeader(leaderId, true);
-        }
-    }
-
     /** Performs work without blocking. Returns the number of events. */
     int poll(final long nowNs) {
         if (reader == null && failed && nowNs - retryNs < 0) {

@@ -3,7 +3,6 @@ package io.bourse.client.cluster;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.WithDeadlineEncoder;
-import io.bourse.wire.EventFrame;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -92,12 +91,6 @@ final class InFlightWindow {
             buffer.putBytes(
                 index + HEADER_LENGTH, buffer, index + ENVELOPE_LENGTH + HEADER_LENGTH, CommandHeaderEncoder.ENCODED_LENGTH);
         }
-    }
-
-    /** Length of the WithDeadline at the start of a message; 0 if it has none. */
-    int envelopeLength(final long sequence) {
-        final int templateId = EventFrame.templateId(buffer(sequence), messageOffset(sequence));
-        return templateId == WithDeadlineEncoder.TEMPLATE_ID ? ENVELOPE_LENGTH : 0;
     }
 
     /** Sets the deadline of the request of the staged message. */

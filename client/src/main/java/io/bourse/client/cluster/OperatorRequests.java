@@ -35,11 +35,10 @@ public final class OperatorRequests {
 
     /**
      * Declares the exchange to be DEMO or REAL, for ever. The same kind again is OK, the other one WRONG_EXCHANGE_KIND; either
-     * way the subject is the code of the kind that it has. Under a leader of release 0.8 nothing is declared, and the future
-     * fails like that of {@link ClusterRequests#exchangeKind}.
+     * way the subject is the code of the kind that it has.
      */
     public CompletableFuture<Outcome> declareExchangeKind(final ExchangeKind kind) {
-        return commandSince09(DeclareExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(DeclareExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final DeclareExchangeKindEncoder message =
                 new DeclareExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
@@ -124,13 +123,10 @@ public final class OperatorRequests {
         });
     }
 
-    /**
-     * Changes the maximum price of an instrument and the given rules, at once. Under a leader of release 0.8 nothing changes, and
-     * the future fails like that of {@link ClusterRequests#exchangeKind}.
-     */
+    /** Changes the maximum price of an instrument and the given rules, at once. */
     public CompletableFuture<Outcome> changeMaxPrice(
         final int instrumentId, final long maxPriceTicks, final Map<InstrumentRule, Long> rules) {
-        return commandSince09(ChangeMaxPriceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ChangeMaxPriceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final ChangeMaxPriceEncoder message =
                 new ChangeMaxPriceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
@@ -201,7 +197,7 @@ public final class OperatorRequests {
 
     /** Removes an instrument that has never accepted an order; otherwise INVALID_STATE. */
     public CompletableFuture<Outcome> removeInstrument(final int instrumentId) {
-        return commandSince09(RemoveInstrumentEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(RemoveInstrumentEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final RemoveInstrumentEncoder message =
                 new RemoveInstrumentEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
@@ -211,16 +207,11 @@ public final class OperatorRequests {
 
     /** Sets a limit of the engine. INVALID_SETTING if the value is below 1 or what is in use, or above the maximum. */
     public CompletableFuture<Outcome> setLimit(final Limit limit, final int value) {
-        return commandSince09(SetLimitEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(SetLimitEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final SetLimitEncoder message = new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
             message.which(limit).value(value);
         });
-    }
-
-    /** A leader of 0.8 would drop the command, and all later ones would wait. The answer to the query shows that none leads. */
-    private CompletableFuture<Outcome> commandSince09(final int blockLength, final RequestQueue.Encoder encoder) {
-        return requests.exchangeKind().thenCompose(_ -> requests.command(blockLength, encoder));
     }
 
     /** What an account must not do, in the order of the codes of the schema. */

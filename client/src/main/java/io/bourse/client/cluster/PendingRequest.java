@@ -71,11 +71,6 @@ final class PendingRequest<T> {
         return inSequence;
     }
 
-    /** Whether the command must not be sent to a leader of release 0.9, which would drop it or ignore its deadline. */
-    boolean needsRelease010() {
-        return kind == RequestKind.COMMAND_SINCE_0_10 || requiredNs != RequestDeadline.NONE;
-    }
-
     /** The engine time until which the members may execute the command. */
     long engineDeadlineNs(final EngineClock clock) {
         if (kind == RequestKind.CANCEL) {

@@ -17,14 +17,10 @@ import io.bourse.schema.QueryPerpetualEncoder;
 import io.bourse.schema.QueryPositionsEncoder;
 import io.bourse.schema.SetPerpetualTermsEncoder;
 
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The commands and queries of perpetual futures. Their orders are sent like those of spot. The leader must be of release 0.10 or
- * later.
- */
+/** The commands and queries of perpetual futures. Their orders are sent like those of spot. */
 public final class PerpetualRequests {
     private final ClusterRequests requests;
 
@@ -35,7 +31,7 @@ public final class PerpetualRequests {
     /** Lists a perpetual, whose symbol ends with {@link Instrument#PERPETUAL_SUFFIX}. The subject of the outcome is its id. */
     public CompletableFuture<Outcome> list(final OperatorRequests.InstrumentDefinition definition, final PerpetualTerms terms) {
         final Text symbol = Text.symbol(definition.symbol());
-        return command(ListPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ListPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final ListPerpetualEncoder message = new ListPerpetualEncoder().wrapAndApplyHeader(buffer, 0,
                 new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
@@ -47,7 +43,7 @@ public final class PerpetualRequests {
 
     /** Replaces the terms of a perpetual. */
     public CompletableFuture<Outcome> setTerms(final int instrumentId, final PerpetualTerms terms) {
-        return command(SetPerpetualTermsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(SetPerpetualTermsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final SetPerpetualTermsEncoder message = new SetPerpetualTermsEncoder().wrapAndApplyHeader(buffer, 0,
                 new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
@@ -58,7 +54,7 @@ public final class PerpetualRequests {
     /** Records the price of an index source, from 0 to 7, at a time in ns since the epoch. */
     public CompletableFuture<Outcome> observe(
         final int instrumentId, final int source, final long priceTicks, final long timeNs) {
-        return command(ObserveIndexEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ObserveIndexEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final ObserveIndexEncoder message = new ObserveIndexEncoder().wrapAndApplyHeader(buffer, 0,
                 new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
@@ -68,7 +64,7 @@ public final class PerpetualRequests {
 
     /** Pays into an insurance fund from an account, or from the fees for account 0. A negative amount pays out. */
     public CompletableFuture<Outcome> payFund(final int instrumentId, final long accountId, final long amount, final UUID id) {
-        return command(PayFundEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(PayFundEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final PayFundEncoder message = new PayFundEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
             message.idempotencyId().high(id.getMostSignificantBits()).low(id.getLeastSignificantBits());
@@ -78,7 +74,7 @@ public final class PerpetualRequests {
 
     /** Changes a futures wallet or the settings of a position. */
     public CompletableFuture<Outcome> change(final long accountId, final MarginChange change) {
-        return command(ChangeMarginEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ChangeMarginEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final ChangeMarginEncoder message = new ChangeMarginEncoder().wrapAndApplyHeader(buffer, 0,
                 new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, accountId);
@@ -116,9 +112,9 @@ public final class PerpetualRequests {
         });
     }
 
-    /** The commands of release 0.11, unless an earlier member leads. Rules never go back, so they stay valid. */
-    public CompletableFuture<Optional<SafeguardRequests>> safeguards() {
-        return controlled(0).thenApply(none -> Optional.ofNullable(none.controls()).map(_ -> new SafeguardRequests(requests)));
+    /** The commands that set and use the safeguards of a perpetual. */
+    public SafeguardRequests safeguards() {
+        return new SafeguardRequests(requests);
     }
 
     /** The margins that have had a margin call. */
@@ -127,9 +123,5 @@ public final class PerpetualRequests {
             final QueryAtRiskEncoder message = new QueryAtRiskEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
         });
-    }
-
-    private CompletableFuture<Outcome> command(final int blockLength, final RequestQueue.Encoder encoder) {
-        return requests.command(RequestKind.COMMAND_SINCE_0_10, blockLength, encoder);
     }
 }

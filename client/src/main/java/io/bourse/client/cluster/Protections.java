@@ -22,7 +22,7 @@ public record Protections(long reportNumber, List<Status> quoteSets) {
             return ResetProtectionEncoder.BLOCK_LENGTH + (maxNetLots == 0 ? 0 : NetLimitEncoder.BLOCK_LENGTH);
         }
 
-        /** Writes them into a command that has its message header. A net limit needs {@link ClusterRequests#hasRulesOf012}. */
+        /** Writes them into a command that has its message header. */
         public void encode(final ResetProtectionEncoder command) {
             command.windowNs(windowNs).maxLots(maxLots).maxFills(maxFills);
             if (maxNetLots != 0) {

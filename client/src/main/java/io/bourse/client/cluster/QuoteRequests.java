@@ -43,16 +43,9 @@ public final class QuoteRequests {
         return resetProtection(accountId, quoteSetId, new Protections.Limits(windowNs, maxLots, maxFills, 0));
     }
 
-    /**
-     * The same with all limits.
-     *
-     * @throws IllegalStateException for a net limit without {@link ClusterRequests#hasRulesOf012}
-     */
+    /** The same with all limits. */
     public CompletableFuture<Outcome> resetProtection(
         final long accountId, final int quoteSetId, final Protections.Limits limits) {
-        if (limits.maxNetLots() != 0 && !requests.hasRulesOf012()) {
-            throw new IllegalStateException("A net limit needs a leader of release 0.12 or later.");
-        }
         return requests.command(limits.blockLength(), (buffer, correlationId) -> {
             final ResetProtectionEncoder message =
                 new ResetProtectionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
@@ -61,7 +54,7 @@ public final class QuoteRequests {
         });
     }
 
-    /** Queries the quote sets of an account. A leader of release 0.11 or earlier does not respond. */
+    /** Queries the quote sets of an account. */
     public CompletableFuture<Protections> protections(final long accountId) {
         return requests.query(Protections.class, QueryProtectionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final var message = new QueryProtectionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
@@ -69,11 +62,8 @@ public final class QuoteRequests {
         });
     }
 
-    /** Like {@link ClusterRequests#openOrders} for the sides of quotes. A leader of release 0.11 adds the other orders. */
+    /** Like {@link ClusterRequests#openOrders} for the sides of quotes. */
     public CompletableFuture<OrderPage> quotes(final long accountId, final int instrumentId, final long afterOrderId) {
-        if (!requests.hasRulesOf012()) {
-            return requests.openOrders(accountId, instrumentId, afterOrderId);
-        }
         return requests.query(OrderPage.class, QueryQuotesEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final var message = new QueryQuotesEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, accountId);

@@ -29,7 +29,6 @@ import io.bourse.schema.PositionCoursesDecoder;
 import io.bourse.schema.PositionsReplyDecoder;
 import io.bourse.schema.PriceCheckReplyDecoder;
 import io.bourse.schema.ProtectionReplyDecoder;
-import io.bourse.schema.RulesInForceDecoder;
 import io.bourse.schema.SequenceReplyDecoder;
 import io.bourse.schema.StateHashReplyDecoder;
 import io.bourse.wire.OrderFlag;
@@ -39,19 +38,18 @@ import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Decodes the replies of the cluster to this gateway's session. */
 final class ReplyAdapter {
-    /** Stands for the engine's time in the replies of release 0.9, which have none. */
-    static final long NO_TIME = 0;
-    /** Stands for the rule level of releases before 0.12, which do not tell theirs. */
-    static final int EARLIER_RULES = 0;
+    /** The length of the EngineTime message that follows some replies. */
+    private static final int TIME_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + EngineTimeDecoder.BLOCK_LENGTH;
 
     /** Receives the decoded replies. */
     interface Listener {
-        /** The engine's time is {@link #NO_TIME} if the leader does not enforce deadlines. */
-        void onLogonReply(GatewayLogonReplyDecoder reply, long engineTimeNs, int ruleLevel);
+        void onLogonReply(GatewayLogonReplyDecoder reply, long engineTimeNs);
+
+        /** The reply to a logon lacks the rules in force, which every leader since release 0.12 appends. */
+        void onOutdatedLeader();
 
         void onSequenceReply(SequenceReplyDecoder reply);
 
@@ -80,7 +78,6 @@ final class ReplyAdapter {
     private final PerpetualReplyDecoder perpetualReply = new PerpetualReplyDecoder();
     private final AtRiskReplyDecoder atRiskReply = new AtRiskReplyDecoder();
     private final EngineTimeDecoder engineTime = new EngineTimeDecoder();
-    private final RulesInForceDecoder rules = new RulesInForceDecoder();
     private final ProtectionReplyDecoder protectionReply = new ProtectionReplyDecoder();
     private final Listener listener;
 
@@ -90,13 +87,8 @@ final class ReplyAdapter {
 
     void onReply(final int templateId, final DirectBuffer buffer, final int offset, final int length) {
         switch (templateId) {
-            case GatewayLogonReplyDecoder.TEMPLATE_ID -> {
-                logonReply.wrapAndApplyHeader(buffer, offset, header);
-                final long timeNs = engineTimeNs(buffer, logonReply.limit(), offset + length);
-                final boolean hasRules = timeNs != NO_TIME && engineTime.limit() < offset + length;
-                listener.onLogonReply(logonReply, timeNs,
-                    hasRules ? rules.wrapAndApplyHeader(buffer, engineTime.limit(), header).ruleLevel() : EARLIER_RULES);
-            }
+            case GatewayLogonReplyDecoder.TEMPLATE_ID ->
+                onLogon(logonReply.wrapAndApplyHeader(buffer, offset, header), offset + length);
             case SequenceReplyDecoder.TEMPLATE_ID ->
                 listener.onSequenceReply(sequenceReply.wrapAndApplyHeader(buffer, offset, header));
             case BalancesReplyDecoder.TEMPLATE_ID ->
@@ -116,10 +108,8 @@ final class ReplyAdapter {
                 new ClusterRequests.LimitState(limitReply.value(), limitReply.used(), limitReply.max()));
             case PriceCheckReplyDecoder.TEMPLATE_ID ->
                 listener.onAnswer(priceReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), priceReply.resultCode());
-            case PositionsReplyDecoder.TEMPLATE_ID ->
-                onPositions(positionsReply.wrapAndApplyHeader(buffer, offset, header), offset + length);
-            case PerpetualReplyDecoder.TEMPLATE_ID ->
-                onPerpetual(perpetualReply.wrapAndApplyHeader(buffer, offset, header), offset + length);
+            case PositionsReplyDecoder.TEMPLATE_ID -> onPositions(positionsReply.wrapAndApplyHeader(buffer, offset, header));
+            case PerpetualReplyDecoder.TEMPLATE_ID -> onPerpetual(perpetualReply.wrapAndApplyHeader(buffer, offset, header));
             case AtRiskReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
                 atRiskReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), MarginsAtRisk.of(atRiskReply));
             case ProtectionReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
@@ -128,16 +118,24 @@ final class ReplyAdapter {
         }
     }
 
-    private void onPositions(final PositionsReplyDecoder reply, final int end) {
+    private void onLogon(final GatewayLogonReplyDecoder reply, final int end) {
+        if (reply.limit() + TIME_LENGTH < end) {
+            listener.onLogonReply(reply, engineTimeNs(reply.buffer(), reply.limit(), end));
+        } else {
+            listener.onOutdatedLeader();
+        }
+    }
+
+    private void onPositions(final PositionsReplyDecoder reply) {
         final FuturesAccount account = FuturesAccount.of(reply);
-        listener.onAnswer(reply.correlationId(), reply.limit() >= end ? new DetailedAccount(account, Map.of()) :
+        listener.onAnswer(reply.correlationId(),
             DetailedAccount.of(account, new PositionCoursesDecoder().wrapAndApplyHeader(reply.buffer(), reply.limit(), header)));
     }
 
-    private void onPerpetual(final PerpetualReplyDecoder reply, final int end) {
+    private void onPerpetual(final PerpetualReplyDecoder reply) {
         final Perpetual market = Perpetual.of(reply);
-        final PerpetualControls controls = reply.limit() < end ?
-            PerpetualControls.of(new PerpetualControlsDecoder().wrapAndApplyHeader(reply.buffer(), reply.limit(), header)) : null;
+        final PerpetualControls controls =
+            PerpetualControls.of(new PerpetualControlsDecoder().wrapAndApplyHeader(reply.buffer(), reply.limit(), header));
         listener.onAnswer(reply.correlationId(), new ControlledPerpetual(market, controls));
     }
 
@@ -157,9 +155,9 @@ final class ReplyAdapter {
         listener.onAnswer(correlationId, new Balances(code, eventSequence, reportNumber, List.copyOf(balances)));
     }
 
-    /** Reads the EngineTime message that may follow a reply. */
+    /** Reads the EngineTime message that may follow a reply; 0 without one. */
     private long engineTimeNs(final DirectBuffer buffer, final int offset, final int end) {
-        return offset < end ? engineTime.wrapAndApplyHeader(buffer, offset, header).timestampNs() : NO_TIME;
+        return offset < end ? engineTime.wrapAndApplyHeader(buffer, offset, header).timestampNs() : 0;
     }
 
     private void onOrders(final OrdersReplyDecoder reply, final int end) {

@@ -39,7 +39,7 @@ public final class RequestDeadline {
 
     /**
      * Sets a deadline that the client has asked for. It also applies to cancels. A late command has the outcome
-     * DEADLINE_EXCEEDED. While a member of release 0.9 leads, which cannot enforce it, commands fail with NO_LEADER.
+     * DEADLINE_EXCEEDED.
      */
     public RequestDeadline require(final long deadlineNs) {
         requiredNs = deadlineNs;
@@ -48,7 +48,7 @@ public final class RequestDeadline {
 
     /**
      * Sets a deadline that follows from other terms of the request. A late command has the outcome DEADLINE_EXCEEDED. It does not
-     * apply to cancels, nor while a member of release 0.9 leads.
+     * apply to cancels.
      */
     public RequestDeadline limit(final long deadlineNs) {
         limitNs = deadlineNs;

@@ -50,9 +50,6 @@ final class RequestQueue {
     private static final int ACCOUNT_OFFSET =
         DEADLINE_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.accountIdEncodingOffset();
 
-    /** The rules in force at the last logon, which tell the senders what the leader knows. They never become older. */
-    volatile int ruleLevel = ReplyAdapter.EARLIER_RULES;
-
     private final ManyToOneRingBuffer ring = new ManyToOneRingBuffer(
         new UnsafeBuffer(ByteBuffer.allocateDirect(RING_CAPACITY + RingBufferDescriptor.TRAILER_LENGTH)));
     private final ConcurrentHashMap<Long, PendingRequest<?>> pending = new ConcurrentHashMap<>();

@@ -34,7 +34,6 @@ final class RequestTracker implements ResultAdapter.Listener {
     private long nowNs;
     private long resendSequence;
     private long abandonedSequenceMax;
-    private boolean leaderEnforcesDeadlines;
     private ClientSessionListener clientSessions;
 
     RequestTracker(final RequestQueue queue, final ClusterConnection connection) {
@@ -58,10 +57,7 @@ final class RequestTracker implements ResultAdapter.Listener {
 
     /** The leader has accepted the logon that was sent at {@code askedNs}. */
     void onLoggedOn(final long engineTimeNs, final long askedNs) {
-        leaderEnforcesDeadlines = engineTimeNs != ReplyAdapter.NO_TIME;
-        if (leaderEnforcesDeadlines) {
-            engineClock.onResponse(engineTimeNs, askedNs, nowNs);
-        }
+        engineClock.onResponse(engineTimeNs, askedNs, nowNs);
     }
 
     /** Highest number sent. */
@@ -191,7 +187,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     private ControlledMessageHandler.Action onRequest(
         final int messageType, final MutableDirectBuffer buffer, final int index, final int length) {
         if (messageType != RequestQueue.AWAITED) {
-            return onNumbered(messageType, buffer, index, length);
+            return onNumbered(buffer, index, length);
         }
         final long correlationId = buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN);
         final PendingRequest<?> request = queue.find(correlationId);
@@ -203,11 +199,6 @@ final class RequestTracker implements ResultAdapter.Listener {
                 return ControlledMessageHandler.Action.ABORT;
             }
             request.onAsked(nowNs);
-            return ControlledMessageHandler.Action.CONTINUE;
-        }
-        if (request.needsRelease010() && !leaderEnforcesDeadlines) {
-            queue.take(correlationId);
-            request.fail(Reason.NO_LEADER);
             return ControlledMessageHandler.Action.CONTINUE;
         }
         if (window.isFull()) {
@@ -227,31 +218,17 @@ final class RequestTracker implements ResultAdapter.Listener {
      * Sends a request of a client session. Its number is chosen by the client, so it is stored as a negative value: it must
      * not equal the correlation id of a pending request.
      */
-    private ControlledMessageHandler.Action onNumbered(
-        final int messageType, final MutableDirectBuffer buffer, final int index, final int length) {
+    private ControlledMessageHandler.Action onNumbered(final MutableDirectBuffer buffer, final int index, final int length) {
         if (window.isFull()) {
             return ControlledMessageHandler.Action.ABORT;
         }
         final int begin = index + RequestQueue.DEADLINE_LENGTH;
         final int end = index + length - RequestQueue.DEADLINE_LENGTH;
-        final long engineDeadlineNs = buffer.getLong(end, ByteOrder.LITTLE_ENDIAN);
-        final boolean isRefused = engineDeadlineNs != RequestDeadline.NONE && !leaderEnforcesDeadlines;
-        if (isRefused && messageType == RequestQueue.NUMBERED) {
-            tellNotSent(buffer, index);
-            return ControlledMessageHandler.Action.CONTINUE;
-        }
-        if (isRefused) {
-            stageSkip(buffer, index);
-        } else {
-            window.stage(buffer, begin, end - begin, engineDeadlineNs);
-        }
+        window.stage(buffer, begin, end - begin, buffer.getLong(end, ByteOrder.LITTLE_ENDIAN));
         if (!send(window.nextSequence())) {
             return ControlledMessageHandler.Action.ABORT;
         }
         commitNumbered(buffer, index);
-        if (isRefused) {
-            tellNotSent(buffer, index);
-        }
         return ControlledMessageHandler.Action.CONTINUE;
     }
 
@@ -275,15 +252,8 @@ final class RequestTracker implements ResultAdapter.Listener {
         header.wrap(buffer, index + RequestQueue.DEADLINE_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
-    /** A leader of release 0.9 gets a command without its deadline. The window keeps that for a resend to the next leader. */
     private boolean send(final long sequence) {
-        if (leaderEnforcesDeadlines) {
-            return connection.send(window.buffer(sequence), window.messageOffset(sequence), window.messageLength(sequence));
-        }
-        final int omitted = window.envelopeLength(sequence);
-        final int offset = window.messageOffset(sequence) + omitted;
-        OrdersForRelease09.convert(window.buffer(sequence), offset);
-        return connection.send(window.buffer(sequence), offset, window.messageLength(sequence) - omitted);
+        return connection.send(window.buffer(sequence), window.messageOffset(sequence), window.messageLength(sequence));
     }
 
     /** Removes expired requests from the queue while none can be sent. */

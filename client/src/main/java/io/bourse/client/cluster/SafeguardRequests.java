@@ -13,10 +13,7 @@ import io.bourse.schema.PerpetualAction;
 
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The commands of perpetuals that a leader of release 0.10 would drop, which would block all later ones. That is why only
- * {@link PerpetualRequests#safeguards} gives access to them.
- */
+/** The commands that set and use the safeguards of perpetuals. */
 public final class SafeguardRequests {
     private final ClusterRequests requests;
 
@@ -29,7 +26,7 @@ public final class SafeguardRequests {
         final OperatorRequests.InstrumentDefinition definition, final PerpetualTerms terms,
         final PerpetualSafeguards safeguards) {
         final Text symbol = Text.symbol(definition.symbol());
-        return command(ListPerpetualWithSafeguardsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ListPerpetualWithSafeguardsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final var message = new ListPerpetualWithSafeguardsEncoder()
                 .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
@@ -42,7 +39,7 @@ public final class SafeguardRequests {
 
     /** Replaces the terms at their time, or at once if that has passed. It withdraws an earlier announcement. */
     public CompletableFuture<Outcome> change(final int instrumentId, final PerpetualControls.Change change) {
-        return command(ChangePerpetualTermsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ChangePerpetualTermsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final var message = new ChangePerpetualTermsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
             change.terms().encode(message.terms());
@@ -54,7 +51,7 @@ public final class SafeguardRequests {
     /** Like {@link PerpetualRequests#observe}, with the id of the feeder's key. */
     public CompletableFuture<Outcome> observe(
         final int instrumentId, final int source, final long keyId, final long priceTicks, final long timeNs) {
-        return command(ObserveIndexWithKeyEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ObserveIndexWithKeyEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final var message = new ObserveIndexWithKeyEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
             message.priceTicks(priceTicks).timeNs(timeNs).keyId(keyId).instrumentId(instrumentId).source(source);
@@ -98,14 +95,10 @@ public final class SafeguardRequests {
 
     private CompletableFuture<Outcome> control(
         final long senderId, final int instrumentId, final PerpetualAction action, final long subject, final long value) {
-        return command(ControlPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return requests.command(ControlPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final var message = new ControlPerpetualEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, senderId);
             message.subject(subject).value(value).instrumentId(instrumentId).action(action);
         });
-    }
-
-    private CompletableFuture<Outcome> command(final int blockLength, final RequestQueue.Encoder encoder) {
-        return requests.command(RequestKind.COMMAND, blockLength, encoder);
     }
 }

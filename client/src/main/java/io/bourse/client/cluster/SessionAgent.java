@@ -49,7 +49,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private final NanoClock clock;
     private final ClusterConnection connection;
     private final EventFollower follower;
-    private final RequestQueue queue;
     private final RequestTracker tracker;
     private final ReplyAdapter replies = new ReplyAdapter(this);
     private final SessionPublisher publisher;
@@ -64,7 +63,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private long gatewayEpoch;
     private boolean loggedOnBefore;
     private boolean isStreamLost;
-    private boolean hasLiveFeed;
     private long logonCorrelationId;
     private long logonNs;
     private long logonSentNs;
@@ -97,7 +95,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         this.gatewayEpoch = gatewayEpoch;
         this.clock = clock;
         this.follower = follower;
-        this.queue = queue;
         this.connection = new ClusterConnection(transport, new SessionListener());
         this.tracker = new RequestTracker(queue, connection);
         final ResultAdapter results = new ResultAdapter(gatewayId, tracker);
@@ -236,9 +233,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     private int active() {
-        if (!hasLiveFeed) {
-            follower.onLeader(leader.memberId());
-        } else if (follower.feed().isRequestDue(nowNs)) {
+        if (follower.feed().isRequestDue(nowNs)) {
             requestLiveFeed();
         }
         if ((clientSessions != null && clientSessions.wantsMarketSnapshot() || isSnapshotWanted.getAsBoolean()) &&
@@ -357,7 +352,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     @Override
-    public void onLogonReply(final GatewayLogonReplyDecoder reply, final long engineTimeNs, final int ruleLevel) {
+    public void onLogonReply(final GatewayLogonReplyDecoder reply, final long engineTimeNs) {
         if (state != SessionState.LOGON || reply.correlationId() != logonCorrelationId) {
             return;
         }
@@ -376,14 +371,18 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             }
             loggedOnBefore = true;
             tracker.onLoggedOn(engineTimeNs, logonSentNs);
-            queue.ruleLevel = ruleLevel;
-            hasLiveFeed = engineTimeNs != ReplyAdapter.NO_TIME;
-            if (hasLiveFeed) {
-                requestLiveFeed();
-            }
+            requestLiveFeed();
             tracker.beginResend(lastInSequence);
             state = SessionState.RECOVERING;
         }
+    }
+
+    @Override
+    public void onOutdatedLeader() {
+        LOGGER.error("the leader runs a release before 0.12.0, which gatewayId={} cannot work with: stop all roles, and start "
+            + "them with this release; see docs/operate/upgrade.md", gatewayId);
+        retryNs = nowNs + REFUSED_RETRY_INTERVAL_NS;
+        state = SessionState.DISCONNECTED;
     }
 
     /**

@@ -22,7 +22,7 @@ final class Skip {
         return message;
     }
 
-    /** The same as a SkipWhileConnected. It keeps the length of a cancel, so that it can become one for an older leader. */
+    /** The same as a SkipWhileConnected. */
     static MutableDirectBuffer encodeWhileConnected(
         final int gatewayId, final long accountId, final int clientSessionId, final long request) {
         final MutableDirectBuffer message = encode(gatewayId, accountId, clientSessionId, request);

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A futures account with the course of its positions.
  *
- * @param courses by instrument id; a leader of release 0.10 reports none
+ * @param courses by instrument id
  */
 public record DetailedAccount(FuturesAccount account, Map<Integer, Course> courses) {
     /**

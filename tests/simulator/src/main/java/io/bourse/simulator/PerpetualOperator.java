@@ -63,7 +63,7 @@ final class PerpetualOperator {
         }
         terms = new PerpetualTerms(values, List.of(1),
             List.of(new PerpetualTerms.Bracket(0, 50, 10_000), new PerpetualTerms.Bracket(500_000, 40, 12_000)));
-        controls = requests.perpetuals().safeguards().join().orElseThrow();
+        controls = requests.perpetuals().safeguards();
         RequestErrors.awaitOk(controls.list(definition, terms, safeguards(false)));
         host.threads().start(this::feed);
     }

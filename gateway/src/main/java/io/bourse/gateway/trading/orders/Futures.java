@@ -110,7 +110,7 @@ public final class Futures implements ClusterEventListener {
     /** The commands of release 0.11, unless an earlier member leads. It may wait for the members. */
     public Optional<SafeguardRequests> safeguards() {
         if (safeguards == null) {
-            cluster.perpetuals().safeguards().join().ifPresent(known -> safeguards = known);
+            safeguards = cluster.perpetuals().safeguards();
         }
         return Optional.ofNullable(safeguards);
     }
