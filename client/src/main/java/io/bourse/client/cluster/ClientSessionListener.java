@@ -13,23 +13,8 @@ public interface ClientSessionListener {
      */
     void onStreamEvent(DirectBuffer buffer, int offset);
 
-    /**
-     * Receives the order events, the trades and the result of a command of this gateway, after {@link #onStreamEvent} has
-     * received them. A command with more than 8 KB of these events is left out.
-     */
-    default void onEgressEvent(final DirectBuffer buffer, final int offset) {
-    }
-
-    /** Returns false to save the work of calling {@link #onEgressEvent}. The agent asks once, when the listener is set. */
-    default boolean wantsEgressEvents() {
-        return true;
-    }
-
     /** Does the work that other threads have requested, and returns its amount. Called in each duty cycle. */
     int doWork(long nowNs);
-
-    /** Whether the listener waits for a market snapshot in the stream. */
-    boolean wantsMarketSnapshot();
 
     /** Events are missing between the last one and the next. */
     void onEventsLost();

@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BooleanSupplier;
 
 /**
  * The only thread that communicates with the cluster. Create it, add listeners, then call {@link #start()}.
@@ -26,7 +25,6 @@ import java.util.function.BooleanSupplier;
 public final class ClusterAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterAgent.class);
 
-    private final int gatewayId;
     private final EventFollower follower;
     private final SessionAgent agent;
     private final ClusterRequests requests;
@@ -47,7 +45,6 @@ public final class ClusterAgent implements AutoCloseable {
 
     /** Creates an agent on any transport. {@link ClusterAgentConfiguration} describes the parameters. */
     public ClusterAgent(final int gatewayId, final ClusterTransport transport, final long requestDeadlineNs, final Core core) {
-        this.gatewayId = gatewayId;
         this.transport = transport;
         final NanoClock clock = SystemNanoClock.INSTANCE;
         final long gatewayEpoch = System.currentTimeMillis();
@@ -97,7 +94,7 @@ public final class ClusterAgent implements AutoCloseable {
         if (started) {
             throw new IllegalStateException("listeners must be set before the start");
         }
-        follower.sessionListener(gatewayId, listener, recentLength);
+        follower.sessionListener(listener, recentLength);
         agent.clientSessionListener(listener);
     }
 
@@ -111,14 +108,6 @@ public final class ClusterAgent implements AutoCloseable {
             throw new IllegalStateException("loaders must be added before the start");
         }
         follower.pieces().add(loader);
-    }
-
-    /**
-     * Requests market snapshots in the event stream while the condition holds. Call it before {@link #start()}. Each snapshot
-     * pauses trading, which {@link #addMarketLoader} does not.
-     */
-    public void wantMarketSnapshot(final BooleanSupplier isWanted) {
-        agent.wantMarketSnapshot(isWanted);
     }
 
     /** Starts the agent's thread and returns. The agent connects in the background and reconnects when necessary. */

@@ -23,7 +23,6 @@ final class EventFollower implements AutoCloseable {
     private final List<ClusterEventListener> listeners = new ArrayList<>();
     private final LiveFeed feed = new LiveFeed();
     private ClientSessionListener sessionListener;
-    private ClusterEventListener egressEvents;
     private long recentLength;
     private final MemberEvents.Source members;
 
@@ -43,14 +42,9 @@ final class EventFollower implements AutoCloseable {
     }
 
     /** Sets a listener that also receives this many bytes of events from before the start. */
-    void sessionListener(final int gatewayId, final ClientSessionListener listener, final long newRecentLength) {
+    void sessionListener(final ClientSessionListener listener, final long newRecentLength) {
         sessionListener = listener;
         recentLength = newRecentLength;
-        listeners.remove(egressEvents);
-        if (listener.wantsEgressEvents()) {
-            egressEvents = new EgressEvents(gatewayId, listener);
-            listeners.add(egressEvents);
-        }
     }
 
     /**

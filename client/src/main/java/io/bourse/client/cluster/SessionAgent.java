@@ -23,7 +23,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /**
  * The duty cycle of the thread that communicates with the cluster. After a change of leader or session, it queries the last
@@ -43,7 +42,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long REFUSED_RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long EXPIRY_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final long SNAPSHOT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final int gatewayId;
     private final NanoClock clock;
@@ -56,7 +54,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private final BatchPacer pacer = new BatchPacer();
     private final IdleStrategy waiter;
     private ClientSessionListener clientSessions;
-    private BooleanSupplier isSnapshotWanted = () -> false;
 
     private volatile SessionState state = SessionState.DISCONNECTED;
     private volatile Leader leader;
@@ -79,7 +76,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private long keepAliveNs;
     private long retryNs;
     private long expiryCheckNs;
-    private long snapshotNs;
     private long disconnectedNs;
     private boolean attemptFailureLogged;
 
@@ -102,7 +98,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         this.pieceSender = connection::send;
         nowNs = clock.nanoTime();
         retryNs = nowNs;
-        snapshotNs = nowNs;
         disconnectedNs = nowNs;
         expiryCheckNs = nowNs;
         keepAliveNs = nowNs;
@@ -112,10 +107,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     void clientSessionListener(final ClientSessionListener listener) {
         clientSessions = listener;
         tracker.clientSessionListener(listener);
-    }
-
-    void wantMarketSnapshot(final BooleanSupplier isWanted) {
-        isSnapshotWanted = isWanted;
     }
 
     /** Whether new requests are sent to the cluster. May be called from any thread. */
@@ -235,10 +226,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private int active() {
         if (follower.feed().isRequestDue(nowNs)) {
             requestLiveFeed();
-        }
-        if ((clientSessions != null && clientSessions.wantsMarketSnapshot() || isSnapshotWanted.getAsBoolean()) &&
-            nowNs - snapshotNs >= 0 && publisher.sendMarketSnapshotRequest()) {
-            snapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
         }
         follower.pieces().poll(pieceSender, nowNs);
         final int workCount = pollSession();

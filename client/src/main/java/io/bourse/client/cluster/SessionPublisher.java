@@ -4,7 +4,6 @@ import io.bourse.schema.FollowEventsEncoder;
 import io.bourse.schema.GatewayLogonEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryBalancesEncoder;
-import io.bourse.schema.RequestMarketSnapshotEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes and sends the agent's own messages, which are not part of the command sequence. */
@@ -40,12 +39,6 @@ final class SessionPublisher {
     /** Subscribes to the live feed. The caller repeats this while the feed is silent, so the message may be lost. */
     void sendFollowEvents() {
         connection.send(message, 0, followEvents.wrapAndApplyHeader(message, 0, header).reserved(0).limit());
-    }
-
-    /** Asks for a market snapshot in the event stream. Returns false if the message could not be sent. */
-    boolean sendMarketSnapshotRequest() {
-        new RequestMarketSnapshotEncoder().wrapAndApplyHeader(message, 0, header).reserved(0);
-        return connection.send(message, 0, MessageHeaderEncoder.ENCODED_LENGTH + RequestMarketSnapshotEncoder.BLOCK_LENGTH);
     }
 
     /** Sends a query without an account, to test whether the leader answers. It goes through the log like every query. */

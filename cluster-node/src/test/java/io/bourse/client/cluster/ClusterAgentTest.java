@@ -9,9 +9,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
-import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
-import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -189,38 +187,8 @@ final class ClusterAgentTest {
         assertTrue(read >= past, () -> "connected at event " + read + " of " + past);
     }
 
-    @Test
-    void shouldPassOnlyWholeCommandsOfItsOwnAsEgressEvents(@TempDir final Path folder) {
-        final MemberProcesses cluster = cluster(folder);
-        final TestMarket market = new TestMarket(connect(cluster).requests());
-        final SlowReader reader = new SlowReader();
-        final ClusterAgent second = agent(cluster, 2, DEADLINE_NS);
-        second.clientSessionListener(reader, 1 << 20);
-        second.start();
-        MemberProcesses.await("connection", second.requests()::isConnected);
-        IntStream.range(0, 202).mapToObj(i -> market.sell(10, 1, "")).toList().forEach(TestMarket::ok);
-
-        // The events of the second order exceed the limit.
-        for (final long lots : new long[] {1, 200, 1}) {
-            final NewOrder order = NewOrder.limit(TimeInForce.GTC, 10, lots, "");
-            TestMarket.ok(second.requests().newOrder(market.buyer, market.instrumentId, Side.BUY, order));
-        }
-
-        final List<Integer> expected = List.of(
-            OrderAcceptedDecoder.TEMPLATE_ID, TradeDecoder.TEMPLATE_ID, CommandResultDecoder.TEMPLATE_ID,
-            OrderAcceptedDecoder.TEMPLATE_ID, TradeDecoder.TEMPLATE_ID, CommandResultDecoder.TEMPLATE_ID);
-        MemberProcesses.await("the events", () -> reader.egressTemplates.size() >= expected.size());
-        assertEquals(expected, List.copyOf(reader.egressTemplates));
-    }
-
     private static final class SlowReader implements ClientSessionListener {
-        private final List<Integer> egressTemplates = Collections.synchronizedList(new ArrayList<>());
         private volatile long eventSequence;
-
-        @Override
-        public void onEgressEvent(final DirectBuffer buffer, final int offset) {
-            egressTemplates.add(EventFrame.templateId(buffer, offset));
-        }
 
         @Override
         public void onStreamEvent(final DirectBuffer buffer, final int offset) {
@@ -231,11 +199,6 @@ final class ClusterAgentTest {
         @Override
         public int doWork(final long nowNs) {
             return 0;
-        }
-
-        @Override
-        public boolean wantsMarketSnapshot() {
-            return false;
         }
 
         @Override

@@ -123,16 +123,6 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
     }
 
     @Override
-    public boolean wantsEgressEvents() {
-        return false;
-    }
-
-    @Override
-    public boolean wantsMarketSnapshot() {
-        return false;
-    }
-
-    @Override
     public void onEventsLost() {
         log.clear();
         markets.onEventsLost();
