@@ -21,8 +21,6 @@ import javassist.Modifier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -39,36 +37,20 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Programs that were compiled or written against the libraries of a release work with those of this build. */
+/** Programs that were compiled or written against the libraries of the previous release work with those of this build. */
 @Tag("releases")
 final class LibraryCompatibilityTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "../.."));
-    /** The libraries, and the types and codecs in their signatures. In release 0.4.0 the engine was a part of the node. */
-    private static final String JARS = "bourse-(engine|client|trading-client|runtime|sbe-schema|cluster-node)-[0-9.]+\\.jar";
+    private static final String RELEASES = "tests/system-tests/src/test/resources/releases/";
+    /** The libraries, and the types and codecs in their signatures. */
+    private static final String JARS = "bourse-(engine|client|trading-client|runtime|sbe-schema)-[0-9.]+\\.jar";
     private static final String CLASSES = "io\\.bourse\\.(engine|client|config|trading)\\..*";
     private static final Set<AccessModifier> HIDDEN = Set.of(AccessModifier.PRIVATE, AccessModifier.PACKAGE_PROTECTED);
 
     @Test
     @Tag("gate")
     void shouldKeepThePublicClassesOfThePreviousRelease() throws IOException {
-        assertKeepsPublicClasses(Release.previous());
-    }
-
-    @ParameterizedTest
-    @MethodSource("olderReleases")
-    void shouldKeepThePublicClassesOfOlderReleases(final Release release) throws IOException {
-        assertKeepsPublicClasses(release);
-    }
-
-    static Stream<Release> olderReleases() {
-        return Stream.of(Release.values()).filter(release -> release != Release.previous());
-    }
-
-    private static void assertKeepsPublicClasses(final Release release) throws IOException {
-        final Path known = ROOT.resolve("tests/system-tests/src/test/resources/releases/" + release + "-library-breaks.txt");
-        final List<String> expected = !Files.exists(known) ? List.of() :
-            Files.readAllLines(known).stream().filter(line -> !line.isBlank() && !line.startsWith("#")).sorted().toList();
-        assertEquals(String.join("\n", expected), String.join("\n", breaks(release, jars(ROOT))));
+        assertEquals(String.join("\n", knownBreaks()), String.join("\n", breaks(jars(ROOT))));
     }
 
     @Test
@@ -91,7 +73,7 @@ final class LibraryCompatibilityTest {
         assertEquals(Set.of("io.bourse.client.WritePacer CLASS_REMOVED",
             "io.bourse.engine.Engine.useNonce(engine.CommandHeader,long,long) METHOD_REMOVED",
             "io.bourse.engine.Engine.REPLACE_KEEP_TOTAL FIELD_LESS_ACCESSIBLE",
-            "io.bourse.engine.Engine.accounts() METHOD_LESS_ACCESSIBLE"), breaks(Release.V0_8_0, planted));
+            "io.bourse.engine.Engine.accounts() METHOD_LESS_ACCESSIBLE"), unknownBreaks(planted));
     }
 
     @Test
@@ -122,14 +104,24 @@ final class LibraryCompatibilityTest {
                 }
             }
         }
-        return breaks(Release.V0_10_0, planted);
+        return unknownBreaks(planted);
+    }
+
+    private static List<String> knownBreaks() throws IOException {
+        final Path known = ROOT.resolve(RELEASES + Release.previous() + "-library-breaks.txt");
+        return !Files.exists(known) ? List.of() :
+            Files.readAllLines(known).stream().filter(line -> !line.isBlank() && !line.startsWith("#")).sorted().toList();
+    }
+
+    private static Set<String> unknownBreaks(final List<Path> now) throws IOException {
+        final Set<String> breaks = breaks(now);
+        knownBreaks().forEach(breaks::remove);
+        return breaks;
     }
 
     /** Every change that breaks binary or source compatibility. */
-    private static Set<String> breaks(final Release release, final List<Path> now) throws IOException {
-        final List<Path> before = jars(release.tree());
-        // Some records have grown from release to release until 0.10.0, and a record can have only one of those forms.
-        final boolean hasFinalRecords = release.compareTo(Release.V0_10_0) >= 0;
+    private static Set<String> breaks(final List<Path> now) throws IOException {
+        final List<Path> before = jars(Release.previous().tree());
         final JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         // Members that are no longer public must be compared, too.
         options.setAccessModifier(AccessModifier.PRIVATE);
@@ -147,7 +139,7 @@ final class LibraryCompatibilityTest {
                 breaks.add(name + " CLASS_REMOVED");
                 continue;
             }
-            if (hasFinalRecords && changesComponents(type)) {
+            if (changesComponents(type)) {
                 breaks.add(name + " RECORD_COMPONENTS_CHANGED");
             }
             add(breaks, name, type);

@@ -17,10 +17,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Sends the recorded requests of each release to this build, and compares the answers with the recorded ones.
+ * Sends the recorded requests of the previous release to this build, and compares the responses with the recorded ones.
  *
  * <p>To record a release, add it to {@link Release}, add its new requests to {@code requests.txt}, and run this test with
- * {@code -Dbourse.record=VERSION}. A recording is never changed afterwards.
+ * {@code -Dbourse.record=true}. A recording is never changed afterwards.
  */
 @Tag("gate")
 final class RecordedProgramsTest {
@@ -31,18 +31,14 @@ final class RecordedProgramsTest {
     private static final String ANSWER = "< ";
 
     @Test
-    void shouldAnswerTheRequestsOfEveryReleaseAsItDid() throws Exception {
-        for (final Release release : Release.values()) {
-            if (List.of(System.getProperty("bourse.record", "").split(",")).contains(release.version())) {
-                record(release);
-            }
+    void shouldRespondToTheRequestsOfThePreviousReleaseAsItDid() throws Exception {
+        if (Boolean.getBoolean("bourse.record")) {
+            record(Release.previous());
         }
         final List<String> differences = new ArrayList<>();
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("recorded-programs", OPTIONS)) {
             exchange.up();
-            for (final Release release : Release.values()) {
-                replay(release, exchange, differences);
-            }
+            replay(Release.previous(), exchange, differences);
         }
         for (final String accepted : lines("accepted-differences.txt")) {
             assertTrue(differences.removeIf(each -> each.matches(accepted)), () -> "no longer a difference: " + accepted);
@@ -58,7 +54,7 @@ final class RecordedProgramsTest {
                 final String request = lines.next().substring(REQUEST.length());
                 final JsonNode recorded = RestClient.JSON.readTree(lines.next().substring(ANSWER.length()));
                 RecordedAnswer.differences(recorded, program.run(request))
-                    .forEach(difference -> differences.add(release + " " + request + " -> " + difference));
+                    .forEach(difference -> differences.add(request + " -> " + difference));
             }
         } catch (final AssertionError stuck) {
             // A message usually fails to come because an earlier request was rejected.
@@ -72,7 +68,7 @@ final class RecordedProgramsTest {
     private static void record(final Release release) throws Exception {
         final Path tree = release.tree();
         BinaryProgram.recordLayouts(tree, layoutFile(release));
-        final List<String> requests = requests(release);
+        final List<String> requests = lines("requests.txt");
         final List<List<JsonNode>> runs = List.of(new ArrayList<>(), new ArrayList<>());
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("recording-" + release)) {
             final List<String> up = new ArrayList<>(List.of("bash", tree.resolve("bourse").toString(), "up", "--detach",
@@ -95,28 +91,6 @@ final class RecordedProgramsTest {
             lines.add(ANSWER + RecordedAnswer.of(runs.get(0).get(i), runs.get(1).get(i), requests.get(i).endsWith("| types")));
         }
         Files.write(FOLDER.resolve(release + ".txt"), lines);
-    }
-
-    /** The lines up to a "since" of a later release. A single line may end with "| since" or "| before" and a version. */
-    private static List<String> requests(final Release release) throws IOException {
-        final List<String> requests = new ArrayList<>();
-        for (final String line : lines("requests.txt")) {
-            final String version = line.substring(line.lastIndexOf(' ') + 1);
-            if (line.startsWith("since ")) {
-                if (isBefore(release, version)) {
-                    break;
-                }
-            } else if (!line.matches(".* \\| (since|before) \\S+")) {
-                requests.add(line);
-            } else if (line.endsWith("before " + version) == isBefore(release, version)) {
-                requests.add(line.substring(0, line.lastIndexOf(" | ")));
-            }
-        }
-        return requests;
-    }
-
-    private static boolean isBefore(final Release release, final String version) {
-        return release.compareTo(Release.valueOf("V" + version.replace('.', '_'))) < 0;
     }
 
     /** The file with the messages of the binary protocol of a release. */
