@@ -28,6 +28,7 @@ import io.bourse.node.recording.ArchiveRepair;
 import io.bourse.node.snapshot.BackgroundSnapshots;
 import io.bourse.node.snapshot.SnapshotProgress;
 import io.bourse.node.snapshot.SnapshotRegistry;
+import io.bourse.service.ApplicationVersion;
 import io.bourse.service.DamagedSnapshotException;
 import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.DivergedException;
@@ -305,7 +306,7 @@ public final class ClusterNode implements AutoCloseable {
         archive = contexts.launchArchive(driver);
         eventSync = new EventSync(archive.context());
         eventSync.start(contexts.name(), view, this::onServiceFailure);
-        guard = new ConsensusGuard(folder.path(), this::onConflict);
+        guard = new ConsensusGuard(folder.path(), this::onConflict, this::onLeaderVersion);
         consensusClient = Aeron.connect(
             contexts.client(driver).awaitingIdleStrategy(guard.withHeartbeats(driver.idleStrategy())));
         final DeferredSnapshots deferred = options.members().deferredSnapshots();
@@ -431,6 +432,13 @@ public final class ClusterNode implements AutoCloseable {
         final String reason = conflict + ". It has kept them. " + FolderRefusal.CONFLICT_ADVICE;
         folder.refuse(MemberExit.CONFLICT, "member " + memberId + " was stopped: " + reason);
         fail(new NodeException(MemberExit.CONFLICT, reason));
+    }
+
+    /** If this member stayed and came to lead, the older members and roles would stop, and there would be no way back. */
+    private void onLeaderVersion(final int version) {
+        if (ApplicationVersion.isOutdated(version)) {
+            fail(new NodeException(MemberExit.WRONG_OPTIONS, "its leader runs " + ApplicationVersion.outdatedAdvice(version)));
+        }
     }
 
     private void onLeftBehind() {

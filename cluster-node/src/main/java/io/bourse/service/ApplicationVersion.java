@@ -62,7 +62,18 @@ public final class ApplicationVersion {
 
     /** Whether a member of this program can follow a leader of a version. */
     public static boolean canFollow(final int version) {
-        return isKnown(version) && !hasEarlierRules(version);
+        return isKnown(version) && !isOutdated(version);
+    }
+
+    /** Whether a version is older than the previous release, from which alone a rolling upgrade may start. */
+    public static boolean isOutdated(final int version) {
+        return version < SemanticVersion.compose(SemanticVersion.major(CURRENT), SemanticVersion.minor(CURRENT) - 1, 0);
+    }
+
+    /** Tells an operator what to do about processes of an {@link #isOutdated} version. */
+    public static String outdatedAdvice(final int version) {
+        return "version " + text(version) + ", which cannot run beside " + text(CURRENT) + ", because a rolling upgrade starts "
+            + "from the previous release. Stop all roles, and start them with this release; see docs/operate/upgrade.md";
     }
 
     /** Whether a member of a version would terminate under a leader of this program. */

@@ -1,13 +1,17 @@
 package io.bourse.node;
 
 import io.bourse.config.Version;
+import io.bourse.node.exit.MemberExit;
+import io.bourse.node.exit.NodeException;
 import io.bourse.service.ApplicationVersion;
 import org.agrona.SemanticVersion;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -36,8 +40,7 @@ class UpgradeTest {
 
     @Test
     void shouldLoseAndDoubleNothingAndEndAnOlderMemberThatMeetsANewerLeader() throws Exception {
-        final Path olderClasses = folder.resolve("classes");
-        Files.writeString(Files.createDirectories(olderClasses.resolve("io/bourse/config")).resolve("version.txt"), OLDER);
+        final Path olderClasses = classesOf(OLDER);
         try (TestCluster cluster = new TestCluster(folder, 3); TestGateway gateway = cluster.gateway(1)) {
             for (int member = 0; member < 3; member++) {
                 older.put(member, cluster.startProcess(member, olderClasses));
@@ -64,22 +67,67 @@ class UpgradeTest {
             cluster.awaitLeader();
             deposit(gateway);
 
-            final List<Long> expected = LongStream.rangeClosed(3, gateway.inSequence).boxed().toList();
-            try (EventLog log = cluster.eventLog()) {
-                TestCluster.await("all deposits", () -> {
-                    log.reader.poll(1_000);
-                    return log.depositIds().size() >= expected.size();
-                });
-                assertEquals(expected, log.depositIds());
-                cluster.assertSameEvents(log.frames.size());
-            }
+            assertAllDeposits(cluster, gateway);
             cluster.stopAll();
             final List<String> steps = cluster.assertAudited();
             assertTrue(steps.toString().contains("from its beginning"), () -> "the older log was not replayed: " + steps);
-        } finally {
-            for (final Process process : older.values()) {
-                process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void shouldStopUnderALeaderBeforeThePreviousReleaseAndOpenItsDataAfterAStop() throws Exception {
+        final String outdated = MAJOR + "." + (MINOR - 2) + ".0";
+        final Path outdatedClasses = classesOf(outdated);
+        try (TestCluster cluster = new TestCluster(folder, 3); TestGateway gateway = cluster.gateway(1)) {
+            for (int member = 0; member < 3; member++) {
+                older.put(member, cluster.startProcess(member, outdatedClasses));
             }
+            gateway.connectAndLogon();
+            gateway.defineAsset(65, 6);
+            gateway.createAccount(ACCOUNT);
+            final int follower = (gateway.leaderMemberId() + 1) % 3;
+            older.get(follower).destroyForcibly().waitFor();
+
+            final NodeException reason = (NodeException) cluster.start(follower).awaitEnd();
+            assertEquals(MemberExit.WRONG_OPTIONS, reason.exit());
+            assertTrue(reason.getMessage().matches("its leader runs version " + outdated + ".*Stop all roles.*"),
+                reason.getMessage());
+            deposit(gateway);
+
+            endOlderMembers();
+            cluster.stop(follower);
+            cluster.startAll();
+            gateway.connectAndLogon();
+            deposit(gateway);
+            assertAllDeposits(cluster, gateway);
+            cluster.stopAll();
+            cluster.assertAudited();
+        }
+    }
+
+    @AfterEach
+    void endOlderMembers() throws InterruptedException {
+        for (final Process process : older.values()) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /** A folder that gives this build another version when it comes first in the class path. */
+    private Path classesOf(final String version) throws IOException {
+        final Path classes = folder.resolve("classes");
+        Files.writeString(Files.createDirectories(classes.resolve("io/bourse/config")).resolve("version.txt"), version);
+        return classes;
+    }
+
+    private static void assertAllDeposits(final TestCluster cluster, final TestGateway gateway) {
+        final List<Long> expected = LongStream.rangeClosed(3, gateway.inSequence).boxed().toList();
+        try (EventLog log = cluster.eventLog()) {
+            TestCluster.await("all deposits", () -> {
+                log.reader.poll(1_000);
+                return log.depositIds().size() >= expected.size();
+            });
+            assertEquals(expected, log.depositIds());
+            cluster.assertSameEvents(log.frames.size());
         }
     }
 

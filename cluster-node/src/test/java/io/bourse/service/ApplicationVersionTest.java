@@ -34,8 +34,8 @@ class ApplicationVersionTest {
         assertEquals(RuleLevel.V0_8, ApplicationVersion.ruleLevel(ApplicationVersion.parse("0.8.7")));
         assertEquals(RuleLevel.V0_9, ApplicationVersion.ruleLevel(ApplicationVersion.parse("0.9.3")));
         assertEquals(RuleLevel.newest(), ApplicationVersion.ruleLevel(ApplicationVersion.CURRENT));
-        assertTrue(ApplicationVersion.canFollow(ApplicationVersion.parse("0.8.0")));
-        assertFalse(ApplicationVersion.canFollow(ApplicationVersion.parse("0.4.0")));
+        assertTrue(ApplicationVersion.canFollow(SemanticVersion.compose(MAJOR, MINOR - 1, 0)));
+        assertFalse(ApplicationVersion.canFollow(SemanticVersion.compose(MAJOR, MINOR - 2, 255)));
         assertFalse(ApplicationVersion.canFollow(SemanticVersion.compose(MAJOR, MINOR + 1, 0)));
         assertTrue(ApplicationVersion.isBehind(SemanticVersion.compose(MAJOR, MINOR - 1, 255)));
         assertFalse(ApplicationVersion.isBehind(SemanticVersion.compose(MAJOR, MINOR, 0)));

@@ -22,6 +22,7 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Stands between the other members and Aeron's consensus module. It sees each message on the module's own thread, directly before
@@ -45,6 +46,7 @@ public final class ConsensusGuard implements AutoCloseable {
     private final RequestVoteDecoder voteRequest = new RequestVoteDecoder();
     private final CommitMark committed;
     private final Consumer<String> onConflict;
+    private final IntConsumer onLeaderVersion;
     private ConsensusModule.Context module;
     private ModuleInternals internals;
     private FragmentHandler aeron;
@@ -55,9 +57,13 @@ public final class ConsensusGuard implements AutoCloseable {
     private long heartbeatNs;
     private boolean hasConflict;
 
-    /** @param onConflict must stop the member; it is told which committed entries the leader lacks */
-    public ConsensusGuard(final Path dataDir, final Consumer<String> onConflict) {
+    /**
+     * @param onConflict      must stop the member; it is told which committed entries the leader lacks
+     * @param onLeaderVersion is told the application version of each leader that announces itself
+     */
+    public ConsensusGuard(final Path dataDir, final Consumer<String> onConflict, final IntConsumer onLeaderVersion) {
         this.onConflict = onConflict;
+        this.onLeaderVersion = onLeaderVersion;
         committed = new CommitMark(dataDir);
     }
 
@@ -155,6 +161,9 @@ public final class ConsensusGuard implements AutoCloseable {
         align();
         final ElectionState state = state();
         final int templateId = header.wrap(message, 0).schemaId() == MessageHeaderDecoder.SCHEMA_ID ? header.templateId() : 0;
+        if (templateId == NewLeadershipTermDecoder.TEMPLATE_ID) {
+            onLeaderVersion.accept(announcement.wrapAndApplyHeader(message, 0, header).appVersion());
+        }
         if (state == ElectionState.INIT || admit(state, templateId)) {
             aeron.onFragment(message, 0, length, frame);
             align();

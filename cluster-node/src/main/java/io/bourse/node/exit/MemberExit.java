@@ -6,7 +6,7 @@ public enum MemberExit {
     STOPPED(0),
     /** Failed; a restart may help. */
     FAILED(1),
-    /** Invalid options. */
+    /** Invalid options, or a leader that is too old for a rolling upgrade. */
     WRONG_OPTIONS(2),
     /** The data on disk is damaged: {@code ./bourse cluster replace}. */
     DAMAGED(3),

@@ -1,7 +1,9 @@
 package io.bourse.deploy.roles;
 
+import io.bourse.deploy.process.StartupException;
 import io.bourse.node.memory.MemberMemory;
 import io.bourse.node.snapshot.SnapshotProgress;
+import io.bourse.service.ApplicationVersion;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -18,36 +20,31 @@ import java.util.Optional;
  * @param damage      why the member waits for a repair; empty if it does not
  * @param hasData     whether its data folder exists; one of a second site has none before the promotion
  * @param freeBytes   on the disk of that folder
- * @param snapshots   empty while the member does not run, and for one of release 0.10 or earlier
- * @param memory      empty while the member does not run, and for one of release 0.11 or earlier
+ * @param snapshots   empty while the member does not run
+ * @param memory      empty while the member does not run
  */
 public record MemberState(
     String version, long startedMs, boolean isActive, boolean isLeader, long logPosition, String damage, boolean hasData,
     long freeBytes, Optional<SnapshotProgress> snapshots, Optional<MemberMemory> memory) {
+    /** @throws StartupException if the member is older than the previous release, whose response is shorter */
     static MemberState read(final DataInputStream in) throws IOException {
         final String version = in.readUTF();
+        if (ApplicationVersion.isOutdated(ApplicationVersion.parse(version))) {
+            throw new StartupException("the members run " + ApplicationVersion.outdatedAdvice(ApplicationVersion.parse(version)));
+        }
         final long startedMs = in.readLong();
         final boolean isActive = in.readBoolean();
         final boolean isLeader = in.readBoolean();
         final long logPosition = in.readLong();
         final String damage = in.readUTF();
-        final int hasData = in.read();
-        // The response of release 0.9 ends here.
-        if (hasData < 0) {
-            return new MemberState(version, startedMs, isActive, isLeader, logPosition, damage, logPosition >= 0, Long.MAX_VALUE,
-                Optional.empty(), Optional.empty());
-        }
+        final boolean hasData = in.readBoolean();
         final long freeBytes = in.readLong();
-        // That of release 0.10 ends here.
-        final boolean hasSnapshots = in.read() > 0;
         final Optional<SnapshotProgress> snapshots =
-            hasSnapshots ? Optional.of(new SnapshotProgress(in.readLong(), in.readLong(), in.readLong())) : Optional.empty();
-        // That of release 0.11 ends here.
-        final boolean hasMemory = in.read() > 0;
-        final Optional<MemberMemory> memory = !hasMemory ? Optional.empty()
+            in.readBoolean() ? Optional.of(new SnapshotProgress(in.readLong(), in.readLong(), in.readLong())) : Optional.empty();
+        final Optional<MemberMemory> memory = !in.readBoolean() ? Optional.empty()
             : Optional.of(new MemberMemory(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong()));
         return new MemberState(
-            version, startedMs, isActive, isLeader, logPosition, damage, hasData != 0, freeBytes, snapshots, memory);
+            version, startedMs, isActive, isLeader, logPosition, damage, hasData, freeBytes, snapshots, memory);
     }
 
     public void write(final DataOutputStream out) throws IOException {

@@ -251,7 +251,9 @@ public final class RemoteMembers {
 
     private boolean refusesKey(final int member) {
         try {
-            state(member);
+            return ControlPort.call(endpoints, member, key, ControlPort.Action.STATE, ControlPort.HANDSHAKE_TIMEOUT_MS,
+                ControlPort.Content.NONE, _ -> false);
+        } catch (final IOException noResponse) {
             return false;
         } catch (final StartupException refusal) {
             return true;

@@ -88,7 +88,7 @@ final class ReleasedDataSystemTest {
 
     @Test
     @Tag("old-releases")
-    void shouldOpenDataFormat3AndRunBesideItsRelease() throws IOException {
+    void shouldOpenDataFormat3() throws IOException {
         release = Release.V0_8_0;
         try (ExchangeProcess running = exchange("running"); ExchangeProcess clean = exchange("clean");
             ExchangeProcess killed = exchange("killed"); ExchangeProcess restored = exchange("restored")) {
@@ -106,20 +106,14 @@ final class ReleasedDataSystemTest {
             assertOpens(restored, atKill);
             restored.down();
 
-            startEarlier(running);
-            present(running, "cluster", "restart", "--all").ok();
-            running.awaitReady();
-            assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
-            stored.assertWhole(running, atSnapshot);
-            stored.assertTradesOn(running);
-            present(running, "cluster", "audit").ok();
+            assertUpgradesOnlyAfterAStop(running, atSnapshot);
         }
     }
 
     /** The release has snapshot records 11, and users and custody in its log. */
     @Test
     @Tag("releases")
-    void shouldOpenRelease09AndServeUnderItsLeader() throws IOException {
+    void shouldOpenRelease09() throws IOException {
         release = Release.V0_9_0;
         try (ExchangeProcess running = exchange("running"); ExchangeProcess killed = exchange("killed");
             ExchangeProcess restored = exchange("restored")) {
@@ -137,41 +131,24 @@ final class ReleasedDataSystemTest {
             assertOpens(restored, atKill);
             restored.down();
 
-            startEarlier(running);
-            // Persistence comes first, because it migrates the tables that the gateway reads.
-            for (final String role : List.of("persistence", "gateway")) {
-                present(running, "cluster", "kill", role).ok();
-                present(running, "cluster", "start", role).ok();
-            }
-            running.awaitReady();
-            assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
-            stored.assertWhole(running, atKill);
-            assertEquals(List.of("NO_LEADER", "NO_LEADER", ""), codesOfNewRequests(running));
-
-            interruptUpgrade(running);
-            present(running, "cluster", "restart", "--all").ok();
-            running.awaitReady();
-            assertEquals(List.of("", "DEADLINE_EXCEEDED", ""), codesOfNewRequests(running));
-            assertServesReleasedGateway(running);
-            stored.assertTradesOn(running);
-            present(running, "cluster", "audit").ok();
+            assertUpgradesOnlyAfterAStop(running, atKill);
         }
     }
 
     /** The release has snapshot records 12, compact events, perpetuals and bank payments. */
     @Test
     @Tag("releases")
-    void shouldOpenRelease010AndUpgradeItWhileItRuns() throws IOException {
+    void shouldOpenRelease010() throws IOException {
         release = Release.V0_10_0;
-        assertOpensAndUpgradesWhileItRuns();
+        assertOpensAndUpgrades();
     }
 
     /** The release has snapshot records 13, background snapshots, packed history, bookings, backstops and their fills. */
     @Test
     @Tag("releases")
-    void shouldOpenRelease011AndUpgradeItWhileItRuns() throws IOException {
+    void shouldOpenRelease011() throws IOException {
         release = Release.V0_11_0;
-        assertOpensAndUpgradesWhileItRuns();
+        assertOpensAndUpgrades();
     }
 
     /** The release has packed events, and its leader hands over when it is stopped. */
@@ -179,15 +156,17 @@ final class ReleasedDataSystemTest {
     @Tag("gate")
     void shouldOpenRelease012AndUpgradeItWhileItRuns() throws IOException {
         release = Release.V0_12_0;
-        assertOpensAndUpgradesWhileItRuns();
+        assertOpensAndUpgrades();
     }
 
-    private void assertOpensAndUpgradesWhileItRuns() throws IOException {
+    private void assertOpensAndUpgrades() throws IOException {
         final String format = release.compareTo(Release.V0_12_0) >= 0 ? "packed" : "compact";
         try (ExchangeProcess running = exchange("running"); ExchangeProcess killed = exchange("killed");
             ExchangeProcess restored = exchange("restored")) {
             fill(running);
             assertTrue(earlier(running, "cluster", "event-format").output().contains(format));
+            // The log after the snapshot then has an operator's choice of a format, and this release must leave that format.
+            earlier(running, "cluster", "event-format", format.equals("packed") ? "compact" : "expanded");
             stored.trade(running);
             final State atKill = stored.read(running);
             backUp(running);
@@ -205,23 +184,56 @@ final class ReleasedDataSystemTest {
             stored.assertTradesOn(restored);
             restored.down();
 
-            startEarlier(running);
-            for (final String role : List.of("persistence", "market-data", "gateway")) {
-                present(running, "cluster", "kill", role).ok();
-                present(running, "cluster", "start", role).ok();
+            if (release == Release.previous()) {
+                assertUpgradesWhileItRuns(running, atKill);
+            } else {
+                assertUpgradesOnlyAfterAStop(running, atKill);
             }
-            running.awaitReady();
-            assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
-            stored.assertWhole(running, atKill);
-
-            present(running, "cluster", "restart", "--all").ok();
-            running.awaitReady();
-            stored.assertWhole(running, atKill);
-            assertServesReleasedGateway(running);
-            present(running, "snapshot").ok();
-            stored.assertTradesOn(running);
-            present(running, "cluster", "audit").ok();
         }
+    }
+
+    private void assertUpgradesWhileItRuns(final ExchangeProcess running, final State before) {
+        startEarlier(running);
+        for (final String role : List.of("persistence", "market-data", "gateway")) {
+            present(running, "cluster", "kill", role).ok();
+            present(running, "cluster", "start", role).ok();
+        }
+        running.awaitReady();
+        assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
+        stored.assertWhole(running, before);
+
+        interruptUpgrade(running);
+        present(running, "cluster", "restart", "--all").ok();
+        running.awaitReady();
+        stored.assertWhole(running, before);
+        assertServesReleasedGateway(running);
+        present(running, "snapshot").ok();
+        stored.assertTradesOn(running);
+        present(running, "cluster", "audit").ok();
+    }
+
+    /** The rolling restart refuses, and a member or gateway that is upgraded by hand says why it does not take part. */
+    private void assertUpgradesOnlyAfterAStop(final ExchangeProcess running, final State before) {
+        final String outdated = "runs version " + release + ", which cannot run beside";
+        startEarlier(running);
+        assertRefused("the exchange " + outdated, present(running, "cluster", "restart", "--all"));
+        present(running, "cluster", "kill", "0").ok();
+        running.awaitReady();
+        present(running, "cluster", "start", "0").ok();
+        awaitInLog(running, "member-0", "its leader " + outdated);
+        running.awaitReady();
+        present(running, "cluster", "kill", "gateway").ok();
+        present(running, "cluster", "start", "gateway").ok();
+        awaitInLog(running, "gateway", "the leader runs a release before");
+
+        present(running, "down").ok();
+        assertOpens(running, before);
+        present(running, "cluster", "audit").ok();
+    }
+
+    private static void awaitInLog(final ExchangeProcess exchange, final String role, final String text) {
+        Await.until(role + " to say: " + text, Duration.ofSeconds(90),
+            () -> LogTail.of(exchange.data().resolve("log/" + role + ".log"), 100).contains(text));
     }
 
     /** A released gateway has the released event reader, from which it now gets all results. */
@@ -230,18 +242,11 @@ final class ReleasedDataSystemTest {
         earlier(exchange, "cluster", "start", "gateway");
         exchange.awaitReady();
         assertEquals(release.version(), RestClient.anonymous(exchange.url()).get("/api/v1/health").text("version"));
-        assertEquals("", codesOfNewRequests(exchange).getLast());
+        exchange.client(exchange.credentials().path("bob"))
+            .post("/api/v1/order?market=SOL_USDC&side=BUY&price=100&quantity=1&time_in_force=IOC", Map.of()).ok();
         present(exchange, "cluster", "kill", "gateway").ok();
         present(exchange, "cluster", "start", "gateway").ok();
         exchange.awaitReady();
-    }
-
-    /** Sends what a leader of 0.9.0 does not know: a default mode, a deadline, and an order that overrides the default. */
-    private static List<String> codesOfNewRequests(final ExchangeProcess exchange) {
-        final RestClient user = exchange.client(exchange.credentials().path("bob"));
-        final String order = "/api/v1/order?market=SOL_USDC&side=BUY&price=100&quantity=1&time_in_force=IOC";
-        return List.of(user.post("/api/v1/user/self-trade-prevention", Map.of("stp_mode", "NONE")).text("code"),
-            user.post(order, Map.of("deadline", 1)).text("code"), user.post(order, Map.of("stp_mode", "NONE")).text("code"));
     }
 
     private ExchangeProcess exchange(final String name) {

@@ -2,6 +2,7 @@ package io.bourse.deploy.recovery.members;
 
 import io.aeron.cluster.service.Cluster;
 import io.bourse.config.Principal;
+import io.bourse.config.Version;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.local.LocalCluster;
@@ -16,6 +17,7 @@ import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.RoleProcess;
+import io.bourse.service.ApplicationVersion;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +35,8 @@ final class MemberMaintenance {
     private static final long ACTIVE_TIMEOUT_MS = 120_000;
     /** The time for the supervisor to start a member that has ended. */
     private static final long ABSENT_TIMEOUT_MS = 30_000;
+    /** The health of this release does not name it. */
+    private static final String LAST_WITHOUT_VERSION = "0.8.0";
 
     private final DataFolder folder;
     private final Settings settings;
@@ -66,6 +70,7 @@ final class MemberMaintenance {
     /** Restarts one member, if the others can go on without it. */
     void restart(final int member) {
         requireMember(folder, member);
+        requireRecentRelease();
         requireActive(IntStream.range(0, settings.members()).filter(other -> other != member).boxed().toList(),
             "restarting another member would stop the exchange");
         restart(name(member));
@@ -79,6 +84,7 @@ final class MemberMaintenance {
      *                     this process. After each of them it waits until all gateways serve requests again.
      */
     void restartAll(final boolean isEverything) {
+        requireRecentRelease();
         for (final RoleProcess role : RoleProcess.restarting(folder)) {
             progress.step("finishing the interrupted restart of " + role.name());
             restart(role.name());
@@ -94,6 +100,18 @@ final class MemberMaintenance {
                 .map(name -> LocalCluster.INFRA.equals(name) ? "PostgreSQL, Redis" : name).toList();
             throw left.isEmpty() ? failure : new StartupException(failure.getMessage() + ". These have not been restarted: "
                 + String.join(", ", left) + ". Repeat the command when the cause is removed", failure);
+        }
+    }
+
+    /** Only the gateways tell their version. If none responds, the first restarted member stops under its older leader. */
+    private void requireRecentRelease() {
+        for (final String url : settings.httpUrls()) {
+            final HealthCheck.Health health = HealthCheck.of(url);
+            final int version = ApplicationVersion.parse(
+                health.json().path("version").asString(health.isServing() ? LAST_WITHOUT_VERSION : Version.TEXT));
+            if (ApplicationVersion.isOutdated(version)) {
+                throw new StartupException("the exchange runs " + ApplicationVersion.outdatedAdvice(version));
+            }
         }
     }
 
