@@ -4,7 +4,7 @@
 {{ toJson (dict "app.kubernetes.io/name" "bourse" "app.kubernetes.io/instance" (first .).Release.Name "app.kubernetes.io/component" (last .)) }}
 {{- end }}
 
-{{- /* The number of hosts in the folder "hosts" of the chart, where release 0.8.0 has them; empty without it. */ -}}
+{{- /* The number of hosts in the folder "hosts" of the chart; empty without it. */ -}}
 {{- define "bourse.hostsInChart" -}}
 {{ len ((first .).Files.Glob (printf "hosts/%s-%s-*/bourse.conf" (first .).Release.Name (last .))) | default "" }}
 {{- end }}

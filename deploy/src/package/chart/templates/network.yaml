@@ -40,7 +40,7 @@ spec:
         - {protocol: TCP, port: {{ add 9006 (mul 100 $id) }}}
         {{- end }}
 ---
-# Members send responses to gateways and consumers; those of release 0.8.0 take any port.
+# Members send responses to gateways and consumers, which may listen on ephemeral ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

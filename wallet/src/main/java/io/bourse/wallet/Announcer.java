@@ -3,7 +3,6 @@ package io.bourse.wallet;
 import io.bourse.accounts.data.Row;
 import io.bourse.wallet.NetworkAgent.Round;
 import io.bourse.wallet.chain.ChainSettings;
-import io.bourse.wallet.chain.Problem;
 import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
@@ -77,9 +76,8 @@ final class Announcer {
     /** Opens some of the listed assets, and closes the others. */
     void open(final Collection<String> listed, final Collection<String> open) {
         for (final String asset : List.copyOf(limits.keySet())) {
-            if (postIfKnown("/withdrawal-limit", Map.of("asset", asset, "max_withdrawal", text(limits.get(asset))))) {
-                limits.remove(asset);
-            }
+            exchange.post("/withdrawal-limit", Map.of("asset", asset, "max_withdrawal", text(limits.get(asset))));
+            limits.remove(asset);
         }
         for (final String asset : listed) {
             if (!Boolean.valueOf(open.contains(asset)).equals(announced.get(asset))) {
@@ -96,7 +94,7 @@ final class Announcer {
             return;
         }
         reported = null;
-        postIfKnown("/report", Map.of("height", round.height(), "statement_seconds", settings.statementSeconds(),
+        exchange.post("/report", Map.of("height", round.height(), "statement_seconds", settings.statementSeconds(),
             "problems", round.problems().stream().map(problem -> Map.of("problem", shortened(problem))).toList(),
             "waits", round.waits().entrySet().stream().limit(Row.WalletReport.WAITS_MAX)
                 .map(wait -> new TreeMap<>(Map.of("withdrawal_id", wait.getKey(), "wait_reason", wait.getValue().name())))
@@ -113,16 +111,6 @@ final class Announcer {
             "min_withdrawal", text(coin.minWithdrawal()), "withdrawal_fee", text(coin.withdrawalFee()), "is_open", isOpen,
             "withdrawal_step", text(BigDecimal.ONE.movePointLeft(Math.min(coin.decimals(), exchange.decimals(asset))))));
         announced.put(asset, isOpen);
-    }
-
-    /** During a rolling upgrade from release 0.9.0, the exchange rejects these routes. The wallet works without them. */
-    private boolean postIfKnown(final String part, final Map<String, ?> fields) {
-        try {
-            exchange.post(part, fields);
-            return true;
-        } catch (final Problem.Refused unknown) {
-            return false;
-        }
     }
 
     /** A message may quote anything that a node has sent. */

@@ -152,7 +152,6 @@ final class Custodian {
         return ask(() -> client.get("/api/v1/assets/" + symbol));
     }
 
-    /** A gateway of release 0.9.0 has none. */
     private static Instructions instructions(final JsonNode page) {
         return new Instructions(page.path("is_network_paused").asBoolean(), page.path("rescan_id").asString("0"),
             page.path("rescan_from").asLong(),

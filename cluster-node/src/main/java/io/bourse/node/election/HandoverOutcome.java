@@ -14,7 +14,7 @@ public enum HandoverOutcome {
     IN_PROGRESS(Advice.REPEAT, "another handover is in progress"),
     OTHER_LEADS(Advice.REPEAT, "it has resigned and trading has resumed, but not under the successor; see bourse status"),
     NO_LEADER(Advice.NONE, "it has resigned, and trading pauses because the election has not ended; see bourse status"),
-    NO_RESPONSE(Advice.NONE, "it does not respond, or runs a release that cannot hand over; see bourse status");
+    NO_RESPONSE(Advice.NONE, "it does not respond; see bourse status");
 
     private enum Advice { NONE, REPEAT }
 

@@ -18,10 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Exchanges the {@link MemberStatus} with the other members, on a second stream of their consensus ports. A member of release
- * 0.11 or earlier ignores that stream, so it is never present.
- */
+/** Exchanges the {@link MemberStatus} with the other members, on a second stream of their consensus ports. */
 final class Peers {
     private static final int STREAM_ID = 130;
     private static final int FRAGMENT_LIMIT = 16;

@@ -47,7 +47,7 @@ public record MemberMemory(long heapMax, long heapUsed, long heapLive, long limi
             runtime.maxMemory(), runtime.totalMemory() - runtime.freeMemory(), live, host.limit(), host.room() / membersOnHost);
     }
 
-    /** Reads the counters of a member's media driver. A member of release 0.11 or earlier has none. */
+    /** Reads the counters of a member's media driver. A member that is starting has none. */
     public static Optional<MemberMemory> read(final CountersReader counters) {
         final Map<Integer, Long> values = new HashMap<>();
         counters.forEach((id, typeId, key, label) -> values.put(typeId - TYPE_ID_BASE, counters.getCounterValue(id)));

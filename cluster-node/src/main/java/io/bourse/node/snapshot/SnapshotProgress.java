@@ -24,7 +24,7 @@ public record SnapshotProgress(long completePosition, long pendingPosition, long
     private static final int TYPE_ID_BASE = 1_540;
     private static final List<String> LABELS = List.of("complete position", "pending position", "due since");
 
-    /** Reads the counters of a member's media driver. A member of release 0.10 or earlier has none. */
+    /** Reads the counters of a member's media driver. A member that is starting has none. */
     public static Optional<SnapshotProgress> read(final CountersReader counters) {
         final Map<Integer, Long> values = new HashMap<>();
         counters.forEach((id, typeId, key, label) -> values.put(typeId - TYPE_ID_BASE, counters.getCounterValue(id)));

@@ -64,10 +64,7 @@ public final class SnapshotWriter implements AutoCloseable {
         in = new DataInputStream(new BufferedInputStream(process.getInputStream(), BUFFER_LENGTH));
     }
 
-    /**
-     * Takes a member's folder, the recording id of a placeholder and its log position. A member of release 0.11 starts the writer
-     * of whatever release is installed, so this class keeps its name, its arguments and its output.
-     */
+    /** Takes a member's folder, the recording id of a placeholder and its log position. */
     public static void main(final String[] args) {
         System.setOut(System.err);
         Thread.ofPlatform().daemon().start(SnapshotWriter::endWithMember);

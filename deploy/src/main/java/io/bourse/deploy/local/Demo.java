@@ -38,7 +38,6 @@ final class Demo implements AutoCloseable {
         try {
             final DemoCredentials credentials = DemoCredentials.open(settings.folder().credentials());
             final DemoSetup setup = new DemoSetup(RestClient.anonymous(settings.httpUrl()), credentials);
-            FolderKind.markIfMissing(settings, servers);
             DeferredAudit.write(settings);
             OperatorAccount.ensure(credentials, settings);
             final boolean isNew = !credentials.isComplete();

@@ -2,10 +2,8 @@ package io.bourse.deploy.local;
 
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
-import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
-import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.deploy.servers.Servers;
 import io.bourse.gateway.transport.identity.Identity;
 import io.bourse.persistence.database.Postgres;
@@ -42,14 +40,6 @@ public final class FolderKind {
         }
     }
 
-    /** Marks a folder that has come to this release by a rolling upgrade, with the kind that its gateways declare. */
-    static void markIfMissing(final Settings settings, final ServerAddresses servers) {
-        final DataFolder folder = settings.folder();
-        if (folder.identity().isEmpty()) {
-            folder.markIdentity(Optional.of(identity(signUps(folder, servers), settings.identity())));
-        }
-    }
-
     static Identity judge(final DataFolder folder, final SignUps signUps, final Optional<Identity> option) {
         // The launcher of the format before could start only demos.
         final boolean mayBeReal = Files.exists(folder.member(0)) && folder.format() == DataFolder.FORMAT;
@@ -58,11 +48,7 @@ public final class FolderKind {
                 + (signUps == SignUps.BOTH ? "users of both kinds" : "no users")
                 + "; fix it permanently with --identity signed (a production exchange) or --identity demo (play money)");
         }
-        return identity(signUps, option.orElse(Identity.DEMO));
-    }
-
-    private static Identity identity(final SignUps signUps, final Identity otherwise) {
-        return signUps.isDemo(otherwise == Identity.DEMO) ? Identity.DEMO : Identity.SIGNED;
+        return signUps.isDemo(option.orElse(Identity.DEMO) == Identity.DEMO) ? Identity.DEMO : Identity.SIGNED;
     }
 
     private static SignUps signUps(final DataFolder folder) {
@@ -71,12 +57,8 @@ public final class FolderKind {
         }
         try (Servers servers = new Servers(folder)) {
             servers.startPostgres();
-            return signUps(folder, servers.addresses());
+            return new EarlierAccounts(new Postgres(servers.addresses().postgresUrl(), PostgresServer.USER,
+                Secrets.read(new Secrets(folder.secrets()).postgresPasswordFile()))).signUps();
         }
-    }
-
-    private static SignUps signUps(final DataFolder folder, final ServerAddresses servers) {
-        return new EarlierAccounts(new Postgres(servers.postgresUrl(), PostgresServer.USER,
-            Secrets.read(new Secrets(folder.secrets()).postgresPasswordFile()))).signUps();
     }
 }

@@ -22,8 +22,8 @@ import java.util.Optional;
  * @param inElection        whether an election is in progress
  * @param stateHashPosition position of the Raft log, in bytes, at which the state hash was taken; -1 if there is none yet
  * @param stateHash         hash with which members compare their states, see {@code --audit-interval}
- * @param snapshots         empty for a member of release 0.10 or earlier
- * @param memory            empty for a member of release 0.11 or earlier
+ * @param snapshots         empty until the member has published them
+ * @param memory            empty until the member has published it
  */
 public record MemberCounters(
     Cluster.Role role, long commitPosition, long leadershipTermId, long eventPosition, boolean inElection, long refusals,
