@@ -1,9 +1,9 @@
 {{- if .Values.backup.store }}
 {{- $backup := .Values.backup }}
 {{- $context := list . "backup" }}
-{{- $jobs := dict "backup" (dict "schedule" $backup.schedule "args" (list "--to" "copy" "--keep-days" (toString $backup.keepDays))) }}
+{{- $jobs := dict "backup" (dict "schedule" $backup.schedule "args" (list "cluster" "backup" "--to" "copy" "--keep-days" (toString $backup.keepDays))) }}
 {{- with $backup.verify }}
-{{- $_ := set $jobs "backup-verify" (dict "schedule" .schedule "args" (concat (list "verify" "--work-dir" ".") (ternary (list "--restore") (list) .restore))) }}
+{{- $_ := set $jobs "backup-verify" (dict "schedule" .schedule "args" (concat (list "check" "backups" "--work-dir" ".") (ternary (list "--restore") (list) .restore))) }}
 {{- end }}
 {{- range $name, $job := $jobs }}
 ---
@@ -36,7 +36,7 @@ spec:
                 - |
                   umask 077
                   echo "$BACKUP_KEY" > /dev/shm/key
-                  exec bourse cluster backup "$@" --key-file /dev/shm/key
+                  exec bourse "$@" --key-file /dev/shm/key
                 - backup
               args: {{ concat $job.args (list "--store" $backup.store) | toJson }}
               resources: {{ toJson $.Values.resources.backup }}

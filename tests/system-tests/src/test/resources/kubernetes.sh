@@ -83,7 +83,7 @@ helm install bourse "$CHART" --values values.yaml
 start_pods > pods.log 2>&1 &
 await has poddisruptionbudgets '.items[*].status.currentHealthy' '2 2 3'
 has service/bourse '.spec.ports[*].port' '80 9080 9090'
-has cronjobs '.items[*].spec.jobTemplate.spec.template.spec.containers[0].args[0]' '--to verify'
+has cronjobs '.items[*].spec.jobTemplate.spec.template.spec.containers[0].args[0]' 'cluster check'
 has statefulset/bourse-gateway .spec.template.spec.terminationGracePeriodSeconds 110
 has statefulset/bourse-member '.spec.template.spec.topologySpreadConstraints[?(@.whenUnsatisfiable=="DoNotSchedule")].minDomains' 3
 configure gateway bourse-gateway-1

@@ -87,7 +87,7 @@ assert_unfragmented() { # with the usual MTU of WireGuard, also by long entries 
 bourse api POST /api/v1/orders --key bob.json "$(jq -cn '{market: "SOL_USDC",
   orders: [range(100) | {side: "BUY", price: "100", quantity: "0.01", time_in_force: "IOC"}]}')" > batch.json
 jq -e '[.orders[] | select(.code | not)] | length == 100' batch.json
-bourse reconcile
+bourse check stores
 STEP
   for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
     ip netns exec $host nstat -asz IpFragCreates | grep -E 'IpFragCreates +0 ' || fail "$host has fragmented packets"
@@ -239,7 +239,7 @@ lose_store() { # redis or postgres: for longer than the load balancer needs to t
   fired StoreDown
   if http "$GATEWAY/health"; then fail "healthy without $1"; fi
   http --max-time 1 http://10.0.0.11:9402/metrics | grep -c "^bourse_store_up{.*\"$1\"} 0"
-  if on 10.0.0.13 <<< 'bourse doctor' > "$WORK/doctor.log"; then fail "the doctor does not miss $1"; fi
+  if on 10.0.0.13 <<< 'bourse check setup' > "$WORK/doctor.log"; then fail "check setup does not miss $1"; fi
   grep -i "^FAILURE *$1" "$WORK/doctor.log"
   await has_balanced $((first + 50))
   "start_$1" 10.0.0.20
@@ -325,12 +325,12 @@ damage_store() { # and repair it as the manual says
   expect BackupDamaged
   on 10.0.0.11 <<'STEP'
 truncate --size 10 /var/backups/bourse/chunks/*
-bourse cluster backup verify --store /var/backups/bourse --key-file backup-key && exit 1 || [ $? = 4 ]
+bourse check backups --store /var/backups/bourse --key-file backup-key && exit 1 || [ $? = 4 ]
 STEP
   fired BackupDamaged
   on 10.0.0.11 <<'STEP'
 bourse cluster backup --to /var/lib/bourse/backup --store /var/backups/bourse --key-file backup-key
-bourse cluster backup verify --store /var/backups/bourse --key-file backup-key --remove-damaged
+bourse check backups --store /var/backups/bourse --key-file backup-key --remove-damaged
 STEP
 }
 
@@ -467,7 +467,7 @@ assert_promoted() {
   [ $gap_ms -le $SITE_GAP_MS_MAX ] || fail 'the second site trades too late'
   on 10.0.0.21 <<'STEP'
 bourse status --wait 120
-bourse reconcile
+bourse check stores
 bourse api GET /api/v1/admin/withdrawal-pause --key alice.json | grep paused_since
 STEP
   DATABASE_HOST=10.0.0.21

@@ -48,7 +48,7 @@ assert_upgraded() {
   on 10.0.0.11 <<'STEP'
 bourse api GET /api/v1/admin/state --key alice.json
 bourse api GET /api/v1/user/balances --key bob.json | jq -e '.. | objects | select(.asset == "USDC") | .locked | tonumber >= 300'
-bourse reconcile
+bourse check stores
 STEP
 }
 

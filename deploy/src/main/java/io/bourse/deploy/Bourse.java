@@ -38,7 +38,7 @@ import java.util.Optional;
         LoadCommand.class, SnapshotCommand.class, SqlCommand.class, CheckCommand.class, RebuildCommand.class,
         ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
         DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, StressCommand.class,
-        EventsCommand.class, EarlierNames.Doctor.class, EarlierNames.Reconcile.class, HelpCommand.class})
+        EventsCommand.class, HelpCommand.class})
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */
     static final String LOG_CONFIGURATION_PROPERTY = "logback.configurationFile";

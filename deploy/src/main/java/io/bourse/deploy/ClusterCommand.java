@@ -18,7 +18,6 @@ import io.bourse.deploy.recovery.PromoteCommand;
 import io.bourse.deploy.recovery.ResolveCommand;
 import io.bourse.deploy.recovery.RestoreCommand;
 import io.bourse.deploy.recovery.members.HandoverCommand;
-import io.bourse.deploy.recovery.members.RepairCommand;
 import io.bourse.deploy.recovery.members.ReplaceCommand;
 import io.bourse.deploy.recovery.members.RestartCommand;
 import io.bourse.deploy.roles.RemoteMembers;
@@ -42,9 +41,7 @@ import java.nio.file.Path;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
-        InstallCommand.class, PromoteCommand.class, HandoverCommand.class, RepairCommand.class,
-        ResolveCommand.class, EarlierNames.Status.class, EarlierNames.Top.class, EarlierNames.Snapshot.class,
-        EarlierNames.Audit.class, EarlierNames.Down.class, EarlierNames.Shutdown.class},
+        InstallCommand.class, PromoteCommand.class, HandoverCommand.class, ResolveCommand.class},
     description = "Runs an exchange with a process for each role, and manages its members.")
 public final class ClusterCommand implements Runnable {
     @Spec

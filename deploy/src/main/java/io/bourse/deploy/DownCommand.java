@@ -21,14 +21,14 @@ import java.util.concurrent.Callable;
 @Command(
     name = "down", mixinStandardHelpOptions = true,
     description = "Stops the exchange that ./bourse up or ./bourse cluster up has started on a data folder.")
-class DownCommand implements Callable<Integer> {
+final class DownCommand implements Callable<Integer> {
     private static final long STOP_TIMEOUT_MS = 45_000;
     /** The gateways of a cluster are down meanwhile. */
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(15);
 
     @Option(names = "--snapshot", description = "First takes a snapshot, so that the next start has little to replay. If no "
         + "majority of the members completes it within 15 minutes, the exchange keeps running.")
-    boolean takesSnapshot;
+    private boolean takesSnapshot;
 
     @Mixin
     private DataOption data;

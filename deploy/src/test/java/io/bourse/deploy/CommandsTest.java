@@ -180,17 +180,15 @@ class CommandsTest {
         final DataFolder folder = DataFolder.at(Path.of(data()));
         folder.prepare(3);
         Files.createDirectories(folder.member(2));
-        assertRefused("there is no member 3, members are 0 to 2", "cluster", "repair", "3", "--data", data());
-        assertRefused("nothing was changed: member 0 does not run", "cluster", "repair", "2", "--data", data());
-        folder.pidFile("member-2").write(ProcessHandle.current());
-        assertRefused("member 2 runs, as process", "cluster", "repair", "2", "--data", data());
+        assertRefused("there is no member 3, members are 0 to 2", "cluster", "replace", "3", "--data", data());
+        assertRefused("nothing was changed: member 0 does not run", "cluster", "replace", "2", "--data", data());
         folder.pidFile(PidFile.ALL_IN_ONE).write(ProcessHandle.current());
-        assertRefused("was started by ./bourse up", "cluster", "repair", "2", "--data", data());
+        assertRefused("was started by ./bourse up", "cluster", "replace", "2", "--data", data());
         assertTrue(Files.exists(folder.member(2)));
-        assertRefused("no member has recorded anything", "cluster", "audit", "--data", data());
+        assertRefused("no member has recorded anything", "check", "members", "--data", data());
         final DataFolder single = DataFolder.at(temporary.resolve("single"));
         single.prepare(1);
-        assertRefused("has nobody to copy from", "cluster", "repair", "0", "--data", single.root().toString());
+        assertRefused("has nobody to copy from", "cluster", "replace", "0", "--data", single.root().toString());
     }
 
     private void assertRefused(final String expected, final String... arguments) {

@@ -424,8 +424,8 @@ final class MarketDataAgent implements Agent {
         if (!isRestored && view.eventSequence() == unusableAfter) {
             withdrawStoredView();
             throw new AgentTerminationException("stopped after event " + unusableAfter + ", nothing is skipped: " +
-                error.getMessage() + ". Start the version that the members run; if the versions match, run ./bourse cluster " +
-                "audit");
+                error.getMessage() + ". Start the version that the members run; if the versions match, run ./bourse check " +
+                "members");
         }
         unusableAfter = view.eventSequence();
         furthestUsable = Math.max(furthestUsable, unusableAfter);

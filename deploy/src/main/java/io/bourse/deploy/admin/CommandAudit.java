@@ -26,7 +26,7 @@ import java.util.function.Function;
  */
 public final class CommandAudit implements IExecutionStrategy {
     private static final Set<String> AUDITED = Set.of("snapshot", "rebuild", "archive", "import", "export", "kill-leader", "kill",
-        "start", "restart", "repair", "replace", "backup", "restore", "promote", "shutdown");
+        "start", "restart", "replace", "backup", "restore", "promote");
 
     /** The caller of a command. Its address is the user of the operating system and, in an installation, the host. */
     static AuditLog.Actor actor(final TargetOption target) {

@@ -23,31 +23,22 @@ public final class TargetOption {
 
     /** The configuration of this host; empty if the command uses a {@link #folder}. */
     public Optional<HostFile> host() {
-        return host(Files.exists(Path.of(DataOption.DEFAULT)));
-    }
-
-    /** Like {@link #host}, but without an option it prefers an installation to the default data folder. */
-    public Optional<HostFile> hostBeforeFolder() {
-        return host(false);
-    }
-
-    /** The options that select the same exchange for another command. */
-    public List<String> arguments() {
-        return host().map(host -> List.of("--config=" + host.path())).orElseGet(() -> List.of("--data=" + folder().root()));
-    }
-
-    private Optional<HostFile> host(final boolean prefersFolder) {
         if (config != null && data != null) {
             throw new StartupException("--data is for an exchange on this machine, --config for one over several hosts");
         }
         final Path installed = Path.of(HostFile.DEFAULT);
-        final boolean isInstalled = data == null && !prefersFolder && Files.exists(installed);
+        final boolean isInstalled = data == null && !Files.exists(Path.of(DataOption.DEFAULT)) && Files.exists(installed);
         try {
             return config == null && !isInstalled ? Optional.empty() : Optional.of(
                 HostFile.read(config == null ? installed : config));
         } catch (final IllegalArgumentException e) {
             throw new StartupException(e.getMessage(), e);
         }
+    }
+
+    /** The options that select the same exchange for another command. */
+    public List<String> arguments() {
+        return host().map(host -> List.of("--config=" + host.path())).orElseGet(() -> List.of("--data=" + folder().root()));
     }
 
     /** The folders of the members, by id. A host of an installation has only one, which stands for all. */

@@ -14,10 +14,7 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.persistence.admin.ExportHeader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -35,21 +32,18 @@ import java.util.function.Predicate;
 
 /** Updates a backup folder, and adds it to a store. */
 @Command(
-    name = "backup", mixinStandardHelpOptions = true, subcommands = VerifyCommand.EarlierName.class,
+    name = "backup", mixinStandardHelpOptions = true,
     description = "Copies the snapshot, log and events of a running exchange and its PostgreSQL into a folder, and follows the "
         + "members until Ctrl-C. A folder that exists is brought up to date. See ./bourse cluster restore.")
 public final class BackupCommand implements Callable<Integer> {
     /** A store is about this much smaller than a backup folder. */
     private static final int STORE_COMPRESSION = 3;
 
-    @Spec
-    private CommandSpec spec;
-
     @Mixin
     private TargetOption target;
 
-    @Option(names = "--to", paramLabel = "DIR", description = "Folder of the copy, preferably on another host's disk. " +
-        "It is required.")
+    @Option(names = "--to", required = true, paramLabel = "DIR",
+        description = "Folder of the copy, preferably on another host's disk.")
     private Path copy;
 
     @Option(names = "--once", description = "End when the copy is complete.")
@@ -106,9 +100,6 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private BackupFolder validFolder() {
-        if (copy == null) {
-            throw new ParameterException(spec.commandLine(), "Missing required option: '--to=DIR'");
-        }
         final BackupFolder backup = new BackupFolder(copy.toAbsolutePath().normalize());
         if (copy.startsWith("s3:")
             || location != null && Path.of(location).toAbsolutePath().normalize().startsWith(backup.root())) {

@@ -36,7 +36,7 @@ import java.util.concurrent.Callable;
     description = "Reads every chunk of a store, or a whole backup folder, and shows which times can be restored. The exchange "
         + "need not run. If it does, its metrics show the result.",
     footer = "%nThe exit code is 0 if all is well, 4 if a fault was found, and 1 if the check could not be made.")
-public class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand implements Callable<Integer> {
     private static final int FAULTY = 4;
     private static final int CHUNKS_PER_LINE = 500;
 
@@ -71,11 +71,6 @@ public class VerifyCommand implements Callable<Integer> {
     @Option(names = "--metrics-file", paramLabel = "FILE",
         description = "Also writes the result for the textfile collector of the node exporter.")
     private Path metricsFile;
-
-    /** The name {@code cluster backup verify} of earlier releases. */
-    @Command(name = "verify", hidden = true)
-    static final class EarlierName extends VerifyCommand {
-    }
 
     @Override
     public Integer call() throws Exception {

@@ -164,15 +164,6 @@ public final class RemoteMembers {
         maintain(member, ControlPort.Action.REPLACE, timeoutMs);
     }
 
-    /** Replaces the data of a member only if the member has refused it. */
-    public void repair(final int member) {
-        if (call(member, ControlPort.Action.STATE, TIMEOUT_MS, MemberState::read).damage().isEmpty()) {
-            throw new StartupException("member " + member + " reports no damage; to replace its data anyway, run bourse cluster "
-                + "replace " + member);
-        }
-        replace(member, TIMEOUT_MS);
-    }
-
     /** Number of members. */
     public int count() {
         return endpoints.memberCount();

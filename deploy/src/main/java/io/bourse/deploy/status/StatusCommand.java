@@ -41,7 +41,7 @@ import java.util.stream.Stream;
     description =
     "Shows processes, the leader, consumer lag and wallets. Exit code 1 unless the gateway is ready or, in a multi-host " +
         "installation, every member and gateway is healthy. It is also 1 if the members have conflicting histories.")
-public class StatusCommand implements Callable<Integer> {
+public final class StatusCommand implements Callable<Integer> {
     /** JSON field that says whether everything is well. */
     static final String SERVING = "serving";
     /** JSON field with a sentence for each sign that the members have different histories. */

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
     name = "top", mixinStandardHelpOptions = true,
     description = "Shows members, gateways and consumers until q or Ctrl-C is pressed: who leads, positions, rates, and how far "
         + "consumers are behind.")
-public class TopCommand implements Callable<Integer> {
+public final class TopCommand implements Callable<Integer> {
     private static final List<String> CONSUMERS = List.of("market_data", "persistence");
 
     @Mixin

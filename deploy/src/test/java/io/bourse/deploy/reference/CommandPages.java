@@ -54,7 +54,7 @@ final class CommandPages {
 
     private static void add(final Page page, final CommandLine command) {
         final CommandSpec spec = command.getCommandSpec();
-        if (spec.helpCommand() || spec.usageMessage().hidden()) {
+        if (spec.helpCommand()) {
             return;
         }
         describe(page.heading(spec.qualifiedName().split(" ").length, spec.qualifiedName()), spec);

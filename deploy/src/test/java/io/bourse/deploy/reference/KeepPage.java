@@ -14,7 +14,7 @@ final class KeepPage {
     static String text() {
         return new Page("What to keep", "KeptItem").paragraph("""
             This is everything that a recovery needs. `bourse cluster backup` copies a part of it while the exchange runs, and it
-            and `bourse doctor` name the rest. To copy a data folder by hand, stop the exchange and copy all of these paths
+            and `bourse check setup` name the rest. To copy a data folder by hand, stop the exchange and copy all of these paths
             together. See [Backup and restore](../operate/backup.md).""")
             .table(Stream.of(KeptItem.values()).map(KeepPage::row).toList(),
                 "What", "In a data folder", "In an installation", "In a backup").toString();

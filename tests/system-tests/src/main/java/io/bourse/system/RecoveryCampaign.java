@@ -104,7 +104,7 @@ final class RecoveryCampaign {
         users.stop();
         loss.ifPresent(users::onLoss);
         users.check(operator.active(), procedure == Procedure.ROTATE_KEY);
-        operator.active().first().require("reconcile");
+        operator.active().first().require("check", "stores");
     }
 
     private void supervise() {

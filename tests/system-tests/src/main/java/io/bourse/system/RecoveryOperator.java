@@ -94,7 +94,7 @@ final class RecoveryOperator {
 
     private void verify() throws IOException {
         requireBackup();
-        run(active.first(), "cluster", "backup", "verify", "--store", store(), "--restore", "--work-dir", folder.toString());
+        run(active.first(), "check", "backups", "--store", store(), "--restore", "--work-dir", folder.toString());
     }
 
     private void repairStore() throws IOException {
@@ -104,12 +104,12 @@ final class RecoveryOperator {
                 Files.write(chunk, new byte[random.nextInt(100)]);
             }
         }
-        final Shell.Result found = active.first().run("cluster", "backup", "verify", "--store", store());
+        final Shell.Result found = active.first().run("check", "backups", "--store", store());
         if (found.exitCode() != FAULTY) {
             throw new AssertionError("the verification has not found the damage: " + found);
         }
         backUp();
-        run(active.first(), "cluster", "backup", "verify", "--store", store(), "--remove-damaged");
+        run(active.first(), "check", "backups", "--store", store(), "--remove-damaged");
     }
 
     private Loss restore(final boolean isToTime) throws IOException {
@@ -131,7 +131,7 @@ final class RecoveryOperator {
     private Instant restorableTime() throws IOException {
         backUp();
         final List<MatchResult> spans =
-            SPAN.matcher(active.first().require("cluster", "backup", "verify", "--store", store())).results().toList();
+            SPAN.matcher(active.first().require("check", "backups", "--store", store())).results().toList();
         final MatchResult span = spans.get(random.nextInt(spans.size()));
         final Instant from = Instant.parse(span.group(1));
         final Duration length = span.group(2) == null ? Duration.ZERO : Duration.between(from, Instant.parse(span.group(2)));

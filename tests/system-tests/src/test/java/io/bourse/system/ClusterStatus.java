@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 
-/** What {@code ./bourse cluster status --json} shows. It is read in this process, because a JVM per look would fill a core. */
+/** What {@code ./bourse status --json} shows. It is read in this process, because a JVM per look would fill a core. */
 final class ClusterStatus {
     private ClusterStatus() {
     }

@@ -122,10 +122,12 @@ final class ExchangeProcess implements AutoCloseable {
         return bourse(arguments.toArray(String[]::new));
     }
 
-    /** Runs a launcher command for this exchange, such as {@code status}. For a cluster it is a {@code cluster} command. */
+    /** Runs a launcher command for this exchange, such as {@code status}. A cluster also takes those of {@code cluster}. */
     CommandResult command(final String... words) {
-        final List<String> arguments = new ArrayList<>(isCluster ? List.of("cluster") : List.of());
-        arguments.addAll(List.of(words));
+        final List<String> arguments = new ArrayList<>(List.of(words));
+        if (isCluster && !words[0].matches("status|top|snapshot|down|check")) {
+            arguments.addFirst("cluster");
+        }
         arguments.addAll(List.of("--data", data.toString()));
         return bourse(arguments.toArray(String[]::new));
     }

@@ -80,9 +80,9 @@ class HistorySystemTest {
             assertEquals("Withdrawals Run", exchange.operator().delete(PAUSE).ok().text("status"));
             assertEquals(List.of("bourse_gateway"), exchange.database().texts(
                 "select distinct usename from pg_stat_activity where application_name = 'bourse-history'"));
-            exchange.command("reconcile", "--metrics-file", data + ".prom").ok();
+            exchange.command("check", "stores", "--metrics-file", data + ".prom").ok();
             assertEquals("bourse_reconcile_differences 0", Files.readAllLines(Path.of(data + ".prom")).getFirst());
-            exchange.command("rebuild", "postgres", "--check", "--from", backup + "/postgres.zip").ok();
+            exchange.command("check", "history", "--from", backup + "/postgres.zip").ok();
             exchange.command("export", "ledger", "--out", data + ".parquet").ok();
             assertTrue(Files.readString(Path.of(data + ".parquet"), StandardCharsets.ISO_8859_1).endsWith("PAR1"));
             assertTrue(exchange.command("archive", "--keep-months", "1", "--keep-unfilled-days", "1", "--to", backup).ok()
@@ -154,7 +154,7 @@ class HistorySystemTest {
         LostDatabase.rebuild(exchange);
 
         Await.until("new trades", PATIENCE, () -> !database.trades().isEmpty());
-        exchange.command("reconcile").ok();
+        exchange.command("check", "stores").ok();
         user.delete("/api/v1/orders").ok();
         Await.until("the order in the history", PATIENCE,
             () -> user.get("/api/v1/order?order_id=" + order).body().contains("CANCELLED"));

@@ -111,7 +111,7 @@ final class ImportSystemTest {
         assertTrue(run("users", users, "--undo").output().contains("the user has money"));
         assertReported(cutMs / DAY_MS * DAY_MS);
         assertTrue(exchange.command("export", "orders").ok().output().contains(",'-A1-B1,"));
-        exchange.command("reconcile").ok();
+        exchange.command("check", "stores").ok();
     }
 
     /** As after the first pass through a large file. The silence began before the previous test. */

@@ -79,7 +79,7 @@ final class InstallationSystemTest {
                 assertTrue(metrics.contains("bourse_aeron_bytes_sent_total{role=\"" + roles.get(i)), metrics);
             }
         } finally {
-            run("odd-down", data, Map.of(), command(asSomebody, newer, "cluster", "down", "--data", data + "/1"));
+            run("odd-down", data, Map.of(), command(asSomebody, newer, "down", "--data", data + "/1"));
             assertEquals(0, processesOf(folder));
             Shell.run("rm", "-r", folder.toString());
         }

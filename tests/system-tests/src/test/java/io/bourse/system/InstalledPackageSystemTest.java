@@ -63,7 +63,7 @@ final class InstalledPackageSystemTest {
             final String log = new MemberFiles(exchange, 0).log();
             assertEquals(2, log.lines().filter(line -> line.contains("in the background")).count(), log);
             assertFalse(log.contains("was not written"), log);
-            final String audit = exchange.run(List.of("bash", running.resolve("bourse").toString(), "cluster", "audit", data))
+            final String audit = exchange.run(List.of("bash", running.resolve("bourse").toString(), "check", "members", data))
                 .ok().output();
             assertTrue(audit.contains("verdict: EQUAL"), audit);
         }

@@ -155,13 +155,13 @@ final class MemberCareSystemTest {
     /** The other members have purged the beginning of their log, so an empty member could not copy it. */
     private static void repair(final ExchangeProcess exchange, final String member) {
         exchange.kill("member-" + member);
-        final String said = exchange.command("repair", member).ok().output();
+        final String said = exchange.command("replace", member).ok().output();
         assertTrue(said.contains("copied snapshot, log and events"), said);
         assertTrue(said.contains("member-" + member + " takes part"), said);
     }
 
     private static void assertAudited(final ExchangeProcess exchange) {
-        final String said = exchange.command("audit").ok().output();
+        final String said = exchange.command("check", "members").ok().output();
         assertTrue(said.contains("verdict: EQUAL") && said.contains(" from the snapshot at "), said);
     }
 

@@ -121,7 +121,7 @@ final class MoveSystemTest {
                 .map(line -> String.join(" ", List.of(line.split(",")).subList(2, 5))).toList());
         changeAddress(customer);
         lookUp(operator);
-        exchange.command("reconcile").ok();
+        exchange.command("check", "stores").ok();
         customer.page.navigate(exchange.url() + "/docs");
         assertThat(customer.page.locator(".opblock-tag")).hasCount(6);
     }

@@ -85,7 +85,7 @@ final class OptionRangesSystemTest {
     }
 
     private static void assertServes(final ExchangeProcess host, final String config) {
-        host.bourse("doctor", "--config", config).ok();
+        host.bourse("check", "setup", "--config", config).ok();
         for (final HostRole role : ROLES) {
             start(host, role.toString(), "bash ./bourse run " + role + " --config '" + config + "'");
         }
@@ -99,7 +99,7 @@ final class OptionRangesSystemTest {
         Await.until("the asset in PostgreSQL", START_LIMIT,
             () -> host.bourse("sql", "select symbol from assets", "--config", config).ok().output().contains("TIN"));
         host.bourse("snapshot", "--config", config).ok();
-        host.bourse("reconcile", "--config", config).ok();
+        host.bourse("check", "stores", "--config", config).ok();
         ROLES.forEach(role -> assertFalse(log(host, role.toString()).contains(" ERROR ["), () -> log(host, role.toString())));
     }
 

@@ -374,7 +374,7 @@ final class PerpetualsSystemTest {
             principal-key-file = none
             gateway-urls = %s
             """.formatted(exchange.clusterPortBase(), exchange.url()));
-        final String said = exchange.bourse("doctor", "--config", config.toString()).output();
+        final String said = exchange.bourse("check", "setup", "--config", config.toString()).output();
         assertEquals(List.of("has fewer than three sources", "lets one source set the index",
             "lets one feeder key set the index"),
             Pattern.compile("BTC_USDC-PERP ([^:]+):").matcher(said).results().map(it -> it.group(1)).toList(), said);
@@ -384,7 +384,7 @@ final class PerpetualsSystemTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void shouldKeepTheBooks() throws SQLException {
-        assertTrue(exchange.command("reconcile").ok().output().contains("positions"));
+        assertTrue(exchange.command("check", "stores").ok().output().contains("positions"));
         assertTrue(exchange.command("export", "futures").ok().output().contains(",USDC,BTC_USDC-PERP,TRADE,"));
         exchange.command("reserves").ok();
         final JsonNode key = exchange.credentials().path(DemoSetup.BOT_TAKER);
@@ -396,7 +396,7 @@ final class PerpetualsSystemTest {
             "USDC".equals(leaf.path("asset").asString())).mapToLong(leaf -> leaf.path("units").asLong()).sum(), 1e11);
         LostDatabase.rebuild(exchange);
         exchange.awaitReady();
-        exchange.command("reconcile").ok();
+        exchange.command("check", "stores").ok();
     }
 
     @Test

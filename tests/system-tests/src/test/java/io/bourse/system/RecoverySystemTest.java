@@ -42,16 +42,16 @@ final class RecoverySystemTest {
                     Files.writeString(chunk, "damaged");
                 }
             }
-            assertEquals(FAULTY, exchange.command("cluster", "backup", "verify", "--store", store).exitCode());
+            assertEquals(FAULTY, exchange.command("check", "backups", "--store", store).exitCode());
             backUp(exchange, "a", store);
-            exchange.command("cluster", "backup", "verify", "--store", store, "--remove-damaged").ok();
+            exchange.command("check", "backups", "--store", store, "--remove-damaged").ok();
 
             order(exchange, "before");
             final Instant until = Instant.now();
             order(exchange, "after");
             exchange.command("snapshot").ok();
             backUp(exchange, "b", store);
-            exchange.command("cluster", "backup", "verify", "--store", store, "--restore").ok();
+            exchange.command("check", "backups", "--store", store, "--restore").ok();
             exchange.down();
             DataFolder.deleteTree(exchange.data());
             exchange.command("cluster", "restore", "--from", store, "--until", until.toString()).ok();
@@ -60,7 +60,7 @@ final class RecoverySystemTest {
             assertEquals(List.of("before"), orders(exchange));
             Await.until("the restore in the audit log", PATIENCE,
                 () -> exchange.operator().get("/api/v1/admin/audit").ok().json().toString().contains("cluster restore"));
-            exchange.command("reconcile").ok();
+            exchange.command("check", "stores").ok();
         }
     }
 
@@ -92,7 +92,7 @@ final class RecoverySystemTest {
 
             order(exchange, "new");
             assertEquals(List.of("kept", "new"), orders(exchange));
-            exchange.command("reconcile").ok();
+            exchange.command("check", "stores").ok();
         }
     }
 
@@ -105,16 +105,16 @@ final class RecoverySystemTest {
             final String data = "--data=" + exchange.data();
             exchange.up();
             backUp(exchange, "a", store);
-            assertNoRoom(exchange, small, "backup", data, "--once", "--to=" + small.resolve("folder"));
-            assertNoRoom(exchange, small, "backup", data, "--to=" + folder, "--store=" + small.resolve("store"));
-            assertNoRoom(exchange, small, "backup", "verify", data, "--store=" + store, "--restore", "--work-dir=" + small);
-            assertNoRoom(exchange, small, "restore", "--data=" + small.resolve("data"), "--from=" + folder);
+            assertNoRoom(exchange, small, "cluster", "backup", data, "--once", "--to=" + small.resolve("folder"));
+            assertNoRoom(exchange, small, "cluster", "backup", data, "--to=" + folder, "--store=" + small.resolve("store"));
+            assertNoRoom(exchange, small, "check", "backups", data, "--store=" + store, "--restore", "--work-dir=" + small);
+            assertNoRoom(exchange, small, "cluster", "restore", "--data=" + small.resolve("data"), "--from=" + folder);
         }
     }
 
     private static void assertNoRoom(final ExchangeProcess exchange, final Path small, final String... words) {
         final CommandResult result = exchange.run(Stream.concat(Stream.of("unshare", "--mount", "sh", "-c",
-            "mount -t tmpfs -o size=48m small \"$0\" && exec ./bourse cluster \"$@\"", small.toString()),
+            "mount -t tmpfs -o size=48m small \"$0\" && exec ./bourse \"$@\"", small.toString()),
             Stream.of(words)).toList());
         assertNotEquals(0, result.exitCode(), result::output);
         assertTrue(result.output().contains("the disk of " + small), result::output);

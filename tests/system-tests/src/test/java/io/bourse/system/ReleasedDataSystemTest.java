@@ -50,7 +50,7 @@ final class ReleasedDataSystemTest {
             ExchangeProcess empty = exchange("empty")) {
             final State atSnapshot = fill(clean);
             final Path firstBackup = backUp(clean);
-            clean.bourse("cluster", "down", "--data", clean.data().toString()).ok();
+            clean.bourse("down", "--data", clean.data().toString()).ok();
             final State atKill = goOnAndKill(clean, killed);
             final Path backup = backup(killed);
             copy(killed, restored);
@@ -58,7 +58,7 @@ final class ReleasedDataSystemTest {
             interruptMigration(clean);
             assertOpens(clean, atSnapshot);
             assertRefused("follows the rules of an earlier release", present(clean, "book", "SOL_USDC", "--event", "100"));
-            present(clean, "cluster", "audit").ok();
+            present(clean, "check", "members").ok();
             final List<String> ledger = clean.database().texts("select l::text from ledger_view l order by 1");
             present(clean, "rebuild", "postgres").ok();
             assertEquals(ledger, clean.database().texts("select l::text from ledger_view l order by 1"));
@@ -68,7 +68,7 @@ final class ReleasedDataSystemTest {
             followSteps(killed);
             assertOpens(killed, atKill);
             killed.command("kill", "2").ok();
-            killed.command("repair", "2").ok();
+            killed.command("replace", "2").ok();
             killed.down();
 
             assertRefused("has events that the backup lacks",
@@ -82,7 +82,7 @@ final class ReleasedDataSystemTest {
             present(empty, "cluster", "restore", "--from", firstBackup.toString()).ok();
             empty.up();
             stored.assertHistory(empty, atSnapshot);
-            present(empty, "reconcile").ok();
+            present(empty, "check", "stores").ok();
         }
     }
 
@@ -174,7 +174,7 @@ final class ReleasedDataSystemTest {
             copy(running, killed);
 
             assertOpens(killed, atKill);
-            assertTrue(present(killed, "rebuild", "postgres", "--check").ok().output().contains("verdict: EQUAL"));
+            assertTrue(present(killed, "check", "history").ok().output().contains("verdict: EQUAL"));
             killed.down();
             assertStoreRestores(running);
             present(restored, "cluster", "restore", "--from", backup(running).toString()).ok();
@@ -209,7 +209,7 @@ final class ReleasedDataSystemTest {
         assertServesReleasedGateway(running);
         present(running, "snapshot").ok();
         stored.assertTradesOn(running);
-        present(running, "cluster", "audit").ok();
+        present(running, "check", "members").ok();
     }
 
     /** The rolling restart refuses, and a member or gateway that is upgraded by hand says why it does not take part. */
@@ -228,7 +228,7 @@ final class ReleasedDataSystemTest {
 
         present(running, "down").ok();
         assertOpens(running, before);
-        present(running, "cluster", "audit").ok();
+        present(running, "check", "members").ok();
     }
 
     private static void awaitInLog(final ExchangeProcess exchange, final String role, final String text) {
@@ -347,7 +347,7 @@ final class ReleasedDataSystemTest {
 
     private static void assertStoreRestores(final ExchangeProcess exchange) {
         final String said =
-            present(exchange, "cluster", "backup", "verify", "--store", store(exchange), "--restore").ok().output();
+            present(exchange, "check", "backups", "--store", store(exchange), "--restore").ok().output();
         assertTrue(said.contains("restored and reconciled the backup"), said);
     }
 

@@ -79,7 +79,7 @@ final class StandbySystemTest {
     private static void assertShutsDownWhole(final ExchangeProcess exchange) {
         final JsonNode state = exchange.observer().state();
         final List<Observed.StoredOrder> orders = exchange.database().orders();
-        final String shutdown = exchange.command("shutdown").ok().output();
+        final String shutdown = exchange.command("down", "--snapshot").ok().output();
         assertTrue(shutdown.lastIndexOf("gateway") < shutdown.indexOf("have taken a snapshot"), shutdown);
         Await.until("the end of all processes", PATIENCE, () -> exchange.processes().alive().isEmpty());
         exchange.bourse("up", "--detach", "--no-demo", "--data", exchange.data().toString(), "--http-port",
@@ -165,28 +165,26 @@ final class StandbySystemTest {
 
     /** Flips a bit in the log of a stopped member. The member must report it and end, and one command must repair it. */
     private void assertRepair(final ExchangeProcess exchange) throws IOException {
-        assertTrue(exchange.command("audit").ok().output().contains("verdict: EQUAL"));
-        final CommandResult running = exchange.command("repair", "2");
-        assertTrue(running.exitCode() == 1 && running.output().contains("member 2 runs"), running.output());
+        assertTrue(exchange.command("check", "members").ok().output().contains("verdict: EQUAL"));
         exchange.command("kill", "2").ok();
         flipBit(exchange.data().resolve("member-2/archive"));
         exchange.command("start", "2").ok();
         Await.until("the end of member-2", PATIENCE, () -> exchange.process("member-2").isEmpty());
         final String log = Files.readString(exchange.data().resolve("log/member-2.log"));
         assertTrue(log.contains("is damaged; if the other members are healthy, ./bourse cluster replace N"), log);
-        final CommandResult different = exchange.command("audit");
+        final CommandResult different = exchange.command("check", "members");
         assertTrue(different.exitCode() == 4 && different.output().contains("verdict: DIFFERENT"), different.output());
 
         exchange.command("kill", "1").ok();
-        final CommandResult unsafe = exchange.command("repair", "2");
+        final CommandResult unsafe = exchange.command("replace", "2");
         assertTrue(unsafe.exitCode() == 1 && unsafe.output().contains("nothing was changed: "), unsafe.output());
         exchange.command("start", "1").ok();
         exchange.awaitReady();
         Await.until("members 0 and 1 to be in step", PATIENCE,
             () -> members(exchange, "role").equals(Set.of("LEADER", "FOLLOWER", "DOWN")));
-        assertTrue(exchange.command("repair", "2").ok().output().contains("member-2 takes part"));
+        assertTrue(exchange.command("replace", "2").ok().output().contains("member-2 takes part"));
         placeThroughBoth(exchange);
-        assertTrue(exchange.command("audit").ok().output().contains("verdict: EQUAL"));
+        assertTrue(exchange.command("check", "members").ok().output().contains("verdict: EQUAL"));
     }
 
     /** Flips a bit in the payload of a frame of the Raft log, far from its end. */

@@ -228,7 +228,7 @@ final class StoredExchange {
         assertEquals(List.of("SETTLED", "REJECTED"),
             database.texts("select status::text from transfers where withdrawal_id in (1, 2) order by withdrawal_id"));
         parts.forEach(part -> part.assertGoesOn(exchange));
-        exchange.bourse("reconcile", "--data", exchange.data().toString()).ok();
+        exchange.bourse("check", "stores", "--data", exchange.data().toString()).ok();
     }
 
     private List<List<String>> history(final ExchangeProcess exchange) {

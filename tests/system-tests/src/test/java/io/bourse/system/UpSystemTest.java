@@ -81,8 +81,8 @@ final class UpSystemTest {
             }
             assertExamplesTrade(exchange);
             assertLoadRunsOverEveryProtocol(exchange);
-            assertTrue(exchange.command("rebuild", "postgres", "--check").ok().output().contains("verdict: EQUAL"));
-            assertTrue(exchange.command("reconcile").ok().output().contains("verdict: EQUAL"));
+            assertTrue(exchange.command("check", "history").ok().output().contains("verdict: EQUAL"));
+            assertTrue(exchange.command("check", "stores").ok().output().contains("verdict: EQUAL"));
         }
     }
 
@@ -131,19 +131,19 @@ final class UpSystemTest {
      * with corrupted data.
      */
     private static void assertEveryStoreSaysTheSame(final ExchangeProcess exchange) {
-        final CommandResult reconciled = exchange.command("reconcile").ok();
+        final CommandResult reconciled = exchange.command("check", "stores").ok();
         assertTrue(reconciled.output().contains("verdict: EQUAL"), reconciled::output);
-        final CommandResult rebuilt = exchange.command("rebuild", "postgres", "--check").ok();
+        final CommandResult rebuilt = exchange.command("check", "history").ok();
         assertTrue(rebuilt.output().contains("verdict: EQUAL"), rebuilt::output);
 
         exchange.database().change("delete from trades where trade_id = 2");
         exchange.database().change("update balances set available = available + 1 where account_id = 1 and asset_id = 1");
-        final CommandResult spoiled = exchange.command("reconcile");
+        final CommandResult spoiled = exchange.command("check", "stores");
         assertEquals(4, spoiled.exitCode(), spoiled::output);
         assertTrue(spoiled.output().contains("account 1 asset 1: engine"), spoiled::output);
         assertTrue(exchange.command("rebuild", "postgres").ok().output().contains("verdict: REPLACED"));
         exchange.command("rebuild", "redis").ok();
-        assertTrue(exchange.command("reconcile").ok().output().contains("verdict: EQUAL"));
+        assertTrue(exchange.command("check", "stores").ok().output().contains("verdict: EQUAL"));
 
         final List<String> lines = exchange.command("export", "trades", "--market", MARKET).ok().output().lines().toList();
         assertTrue(lines.stream().anyMatch(line -> line.startsWith("symbol,trade_id,price,quantity")), lines::toString);

@@ -93,7 +93,7 @@ abstract class WalletProcessCases {
         Files.delete(settings);
         exchange.down();
         exchange.up();
-        final String report = exchange.command("reconcile").output();
+        final String report = exchange.command("check", "stores").output();
         assertTrue(report.contains("coins: chains = ledger"), report);
         assertFalse(report.contains(" on HOST "), report);
     }
@@ -107,7 +107,7 @@ abstract class WalletProcessCases {
         final String hot = rig.custodian().get("/api/v1/admin/networks/HOST/addresses").ok().json().at("/0/address").asString();
         addWei(hot, BigInteger.TEN.pow(18));
         difference.await("one ether", value -> Math.abs(value) == 1);
-        assertEquals(4, exchange.command("reconcile").exitCode());
+        assertEquals(4, exchange.command("check", "stores").exitCode());
         addWei(hot, BigInteger.TEN.pow(18).negate());
         difference.await("agreement again", value -> value == 0);
         node.refuse("eth_chainId");

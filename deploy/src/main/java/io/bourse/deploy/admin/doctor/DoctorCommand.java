@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
         + "the strict controls and the terms of perpetuals. "
         + "It lists what you must keep besides the backups, and changes nothing.",
     footer = "%nThe exit code is 1 if a check fails, and otherwise 0.")
-public class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private TargetOption target;
 
@@ -34,16 +34,11 @@ public class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            host(target).ifPresentOrElse(this::checkInstallation, () -> checkFolder(target.folder()));
+            target.host().ifPresentOrElse(this::checkInstallation, () -> checkFolder(target.folder()));
         } catch (final IllegalArgumentException wrong) {
             throw new StartupException(wrong.getMessage(), wrong);
         }
         return report.end() ? 0 : 1;
-    }
-
-    /** The installation to check; empty for a data folder. */
-    protected Optional<HostFile> host(final TargetOption option) {
-        return option.host();
     }
 
     private void checkInstallation(final HostFile host) {

@@ -50,9 +50,6 @@ public final class RebuildCommand implements Callable<Integer> {
         description = "Store to rebuild. With indexes, it only replaces the wide indexes of trades of 0.10.0 by small ones.")
     private Store store;
 
-    @Option(names = "--check", hidden = true, description = "The earlier name of check history.")
-    private boolean isCheck;
-
     @Option(names = "--from", paramLabel = "FILE", description = "PostgreSQL only: start from this file of ./bourse export " +
         "database, or postgres.zip of a backup. The members need only the events after it.")
     private Path export;
@@ -65,19 +62,19 @@ public final class RebuildCommand implements Callable<Integer> {
     public Integer call() {
         final Stores stores = Stores.of(target);
         final Progress progress = new Progress(System.out);
-        if (isFromState && (store != Store.POSTGRES || isCheck || export != null)) {
-            throw new StartupException("--from-state is for postgres, without --check and --from");
+        if (isFromState && (store != Store.POSTGRES || export != null)) {
+            throw new StartupException("--from-state is for postgres, without --from");
         }
         return switch (store) {
-            case POSTGRES -> isFromState ? fromState(stores, progress) : postgres(stores, export, isCheck, progress);
+            case POSTGRES -> isFromState ? fromState(stores, progress) : postgres(stores, export, false, progress);
             case REDIS -> redis(stores, progress);
             case INDEXES -> indexes(stores, progress);
         };
     }
 
     private int indexes(final Stores stores, final Progress progress) {
-        if (isCheck || export != null) {
-            throw new StartupException("--check and --from are for postgres");
+        if (export != null) {
+            throw new StartupException("--from is for postgres");
         }
         try {
             TradeIndexes.replace(stores.postgres(), progress::step);
@@ -89,7 +86,7 @@ public final class RebuildCommand implements Callable<Integer> {
     }
 
     private int redis(final Stores stores, final Progress progress) {
-        if (isCheck || export != null) {
+        if (export != null) {
             throw new StartupException("--from is for postgres; ./bourse check stores compares Redis with the engine");
         }
         try {

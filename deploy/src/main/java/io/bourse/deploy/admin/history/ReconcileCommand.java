@@ -39,7 +39,7 @@ import java.util.stream.Stream;
         "engine's at the same event, the tables of PostgreSQL with each other, and chains with the ledger. " +
         "The exchange keeps running; nothing is " +
         "changed. Exit code 0: equal, 4: different, 1: inconclusive.")
-public class ReconcileCommand implements Callable<Integer> {
+public final class ReconcileCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
     private static final ObjectMapper JSON = new ObjectMapper();
 

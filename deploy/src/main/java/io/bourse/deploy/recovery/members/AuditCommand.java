@@ -23,7 +23,7 @@ import java.util.concurrent.Callable;
     name = "members", mixinStandardHelpOptions = true,
     description = "Compares the members' recordings byte for byte, replays the log through the engine and compares the output. " +
         "Read-only; members may be running or stopped. Exit code 0: equal, 4: different, 1: inconclusive.")
-public class AuditCommand implements Callable<Integer> {
+public final class AuditCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
 
     @Mixin

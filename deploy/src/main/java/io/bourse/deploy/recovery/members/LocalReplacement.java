@@ -40,13 +40,6 @@ final class LocalReplacement {
         cluster = new LocalCluster(folder, progress);
     }
 
-    void requireStopped() {
-        cluster.role(name(member)).process().ifPresent(process -> {
-            throw new StartupException("member " + member + " runs, as process " + process.pid()
-                + "; to replace its data anyway, run ./bourse cluster replace " + member);
-        });
-    }
-
     /** If the copy fails, a member that has run is started again with its old folder. */
     void run(final Duration timeout) {
         FolderReplacement.requireNoConflict(member, folder.member(member));

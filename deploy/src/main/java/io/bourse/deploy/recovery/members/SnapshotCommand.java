@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
     name = "snapshot", mixinStandardHelpOptions = true,
     description = "Takes a snapshot on every member now, and returns when a majority has it. Snapshots are also taken on a " +
         "schedule; a start replays only the log after the newest one.")
-public class SnapshotCommand implements Callable<Integer> {
+public final class SnapshotCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofHours(6);
 
     @Mixin

@@ -178,7 +178,7 @@ public final class MeasuredExchange implements AutoCloseable {
 
     private void stop() {
         if (Files.exists(folder.root())) {
-            run("cluster", "down");
+            run("down");
         }
         DataFolder.deleteTree(root);
     }

@@ -148,7 +148,7 @@ final class PauseRun implements AutoCloseable {
             case SNAPSHOT -> exchange.run("snapshot");
             case BACKUP -> exchange.run("cluster", "backup", "--once", "--to=" + exchange.backupFolder());
             case REDIS -> exchange.run("rebuild", "redis");
-            case RECONCILE -> exchange.run("reconcile");
+            case RECONCILE -> exchange.run("check", "stores");
             case SUBSCRIPTION -> subscribe();
             case FAILOVER -> killedMember = exchange.killLeader();
             default -> Thread.sleep(QUIET_MS);
