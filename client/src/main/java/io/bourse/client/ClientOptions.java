@@ -1,8 +1,6 @@
 package io.bourse.client;
 
 import io.bourse.config.ClusterOptions;
-import io.bourse.config.ProfileOption;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -17,9 +15,6 @@ public abstract class ClientOptions extends ClusterOptions {
     @Option(names = "--aeron-dir", paramLabel = "DIR",
         description = "Folder of a running media driver. Without it the process embeds a driver.")
     private String aeronDir;
-
-    @Mixin
-    private ProfileOption profile = new ProfileOption();
 
     /** File with the key with which this process authenticates to the cluster. */
     public final Path principalKeyFile() {

@@ -1,8 +1,6 @@
 package io.bourse.node;
 
-import io.bourse.config.ProfileOption;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -41,9 +39,6 @@ public final class BackupOptions extends DataOptions {
         names = "--once",
         description = "Exit once a snapshot, the log after it and all events up to now are copied.")
     private boolean isOnce;
-
-    @Mixin
-    private ProfileOption profile = new ProfileOption();
 
     Path principalKeyFile() {
         return principalKeyFile;

@@ -1,7 +1,6 @@
 package io.bourse.node;
 
 import io.bourse.config.Durability;
-import io.bourse.config.ProfileOption;
 import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.SnapshotSchedule;
 import picocli.CommandLine.Mixin;
@@ -28,9 +27,6 @@ public final class MemberOptions {
             "power; process: when a majority has it in memory, and survives a crash of all processes (default: " +
             "${DEFAULT-VALUE}).")
     private Durability durability;
-
-    @Mixin
-    private ProfileOption profile = new ProfileOption();
 
     @Option(
         names = "--leader-timeout", defaultValue = "600", paramLabel = "MS",
@@ -77,17 +73,17 @@ public final class MemberOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /** The options of this class that were given on the command line, as arguments with their present names. */
+    /** The options of this class that were given on the command line, as arguments. */
     public List<String> given() {
         return command.commandLine().getParseResult().matchedOptions().stream()
             .filter(option -> own.optionsMap().containsKey(option.longestName()))
-            .map(option -> option.longestName().matches("--profile|--durability") ? "--durability=" + durability() :
+            .map(option -> option.longestName().equals("--durability") ? "--durability=" + durability :
                 option.longestName() + "=" + option.originalStringValues().getLast()).distinct().toList();
     }
 
     /** Durability of the log. */
     Durability durability() {
-        return profile.durability(durability);
+        return durability;
     }
 
     /** Interval of the leader's heartbeats, in ns. */
@@ -131,7 +127,6 @@ public final class MemberOptions {
      * @throws IllegalArgumentException if an option is out of range or contradicts another; the message names it
      */
     public void validate() {
-        durability();
         requireRange("--leader-timeout", leaderTimeoutMs, 250, 10_000, " ms");
         if (electionTimeoutMs != null) {
             requireRange("--election-timeout", electionTimeoutMs, 50, 10_000, " ms");

@@ -171,6 +171,7 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
     private Map<String, String> values(final HostRole role) {
         final Map<String, String> values = new LinkedHashMap<>(sections.getOrDefault(ALL, Map.of()));
         values.putAll(sections.getOrDefault(role.toString(), Map.of()));
+        FormerSettings.translate(values);
         if (values.containsKey(CA_FILE)) {
             final Path caFile = resolve(values.get(CA_FILE));
             values.computeIfPresent("postgres-url", (option, url) -> Postgres.trusting(url, caFile));
@@ -191,8 +192,9 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
     }
 
     private static void requireOption(final String section, final String option, final String place) {
-        final boolean isKnown = OUR_OPTIONS.contains(option) || HostRole.of(section).map(List::of)
-            .orElse(Arrays.asList(HostRole.values())).stream().anyMatch(role -> role.spec().findOption("--" + option) != null);
+        final boolean isKnown = OUR_OPTIONS.contains(option) || FormerSettings.NAMES.contains(option) ||
+            HostRole.of(section).map(List::of).orElse(Arrays.asList(HostRole.values())).stream()
+                .anyMatch(role -> role.spec().findOption("--" + option) != null);
         if (!isKnown) {
             throw new IllegalArgumentException(place + (section.equals(ALL) ? "no role has an" : section + " has no")
                 + " option " + option + "; ./bourse run ROLE --options shows all");

@@ -2,7 +2,6 @@ package io.bourse.deploy.config;
 
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.Durability;
-import io.bourse.config.ProfileOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.gateway.CompatibilityOptions;
 import io.bourse.gateway.transport.identity.Identity;
@@ -181,7 +180,7 @@ public record Settings(
     /** The settings of the running processes of a local cluster. */
     public static Settings ofRunningCluster(final DataFolder folder) {
         try {
-            final List<String> lines = inPresentFormat(Files.readAllLines(file(folder)));
+            final List<String> lines = FormerSettings.withoutFormer(Files.readAllLines(file(folder)));
             final Map<Boolean, List<String>> options =
                 lines.subList(10, lines.size()).stream().collect(Collectors.partitioningBy(ExchangeOptions::isOfGateways));
             return new Settings(folder, Integer.parseInt(lines.get(0)), Integer.parseInt(lines.get(1)),
@@ -192,19 +191,6 @@ public record Settings(
             throw new StartupException("cannot read " + file(folder) + ": " + e
                 + "; stop what runs with ./bourse down --data " + folder.root(), e);
         }
-    }
-
-    /** Release 0.4.0 wrote no binary port, restart policy, identity and heap, and had a profile in its seventh line. */
-    private static List<String> inPresentFormat(final List<String> lines) {
-        if (!lines.get(6).matches("DEV|FAST|DURABLE")) {
-            return lines;
-        }
-        final List<String> present = new ArrayList<>(lines.subList(0, 6));
-        present.add(2, Integer.toString(Ports.binaryPort(0, Integer.parseInt(lines.get(1)))));
-        present.addAll(List.of("true", Identity.DEMO.name(), DEFAULT_HEAP,
-            "--durability=" + ProfileOption.durabilityOf(lines.get(6))));
-        present.addAll(lines.subList(7, lines.size()));
-        return present;
     }
 
     /** Options of members that share one process. The longer timeout prevents elections during its garbage collections. */

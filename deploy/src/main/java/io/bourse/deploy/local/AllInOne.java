@@ -1,8 +1,6 @@
 package io.bourse.deploy.local;
 
 import io.bourse.client.AeronConnection;
-import io.bourse.config.Durability;
-import io.bourse.config.ProfileOption;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.Progress;
@@ -74,8 +72,7 @@ public final class AllInOne implements AutoCloseable {
             launchAll();
             awaitServing();
             demo = Demo.start(settings, addresses(), progress);
-            RunFile.write(settings, addresses(), "all-in-one",
-                settings.durability() == Durability.POWER ? ProfileOption.nameOf(Durability.POWER) : "dev");
+            RunFile.write(settings, addresses(), "all-in-one");
         } catch (final CompletionException e) {
             LOGGER.error("start", e.getCause());
             throw e.getCause() instanceof StartupException known ? known

@@ -1,6 +1,5 @@
 package io.bourse.deploy.local;
 
-import io.bourse.config.ProfileOption;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.ExchangeOptions;
 import io.bourse.deploy.config.Settings;
@@ -81,8 +80,7 @@ public final class Infra implements Callable<Integer> {
         while (demo == null) {
             demo = startDemo(settings, progress);
         }
-        RunFile.write(settings, servers.addresses(), "cluster",
-            ProfileOption.nameOf(Settings.ofRunningCluster(folder).durability()));
+        RunFile.write(settings, servers.addresses(), "cluster");
         progress.step("ready");
         cache = StartCache.begin();
         new CountDownLatch(1).await();

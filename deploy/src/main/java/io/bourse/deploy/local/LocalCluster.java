@@ -2,6 +2,7 @@ package io.bourse.deploy.local;
 
 import io.aeron.cluster.service.Cluster;
 import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.FormerSettings;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.process.HealthCheck;
@@ -115,6 +116,7 @@ public final class LocalCluster {
             throw new StartupException("the process that starts the others does not run; ./bourse cluster up --data "
                 + folder.root() + " starts all that is missing");
         }
+        FormerSettings.migrate(folder.conf().resolve(role.name() + ".conf"));
         role.want();
         awaitStart(role);
     }

@@ -30,8 +30,7 @@ public final class RunFile {
     private RunFile() {
     }
 
-    /** Writes the file. {@code profile} names the members' durability as release 0.4.0 did. */
-    public static void write(final Settings settings, final ServerAddresses servers, final String mode, final String profile) {
+    public static void write(final Settings settings, final ServerAddresses servers, final String mode) {
         final ObjectNode json = JSON.createObjectNode();
         settings.clusterHosts().forEach(json.putArray("clusterHosts")::add);
         json.put("clusterPortBase", settings.clusterPortBase())
@@ -46,7 +45,6 @@ public final class RunFile {
             .put("credentialsFile", settings.folder().credentials().toString())
             .put("adminKeyFile", new Secrets(settings.folder().secrets()).principalKeyFile(Principal.ADMIN.named(1)).toString())
             .put("mode", mode)
-            .put("profile", profile)
             .put("pid", ProcessHandle.current().pid());
         try {
             DataFolder.writeAtomically(settings.folder().runFile(), json.toPrettyString() + "\n", "rw-------");

@@ -2,11 +2,9 @@ package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.config.Durability;
-import io.bourse.config.ProfileOption;
 import io.bourse.deploy.config.DataFolder;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -56,9 +54,6 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--durability", paramLabel = "power|process", defaultValue = "process",
         description = "Durability mode of the members' log. Default: ${DEFAULT-VALUE}")
     private Durability durability;
-
-    @Mixin
-    private ProfileOption profile = new ProfileOption();
 
     @Option(names = "--kinds", split = ",", paramLabel = "KIND",
         description = "Fault kinds to inject, such as kill-leader; an unknown kind prints the list. Default: all")
@@ -121,7 +116,6 @@ final class ChaosCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        durability = profile.durability(durability);
         ChaosNetwork.requireOwnNamespaces();
         final PrintStream progress = isJson ? System.err : System.out;
         final long drawn = seed == null ? System.currentTimeMillis() : seed;

@@ -369,6 +369,10 @@ final class ReleasedDataSystemTest {
             release == Release.V0_4_0 ? "--profile=dev" : "--durability=process",
             "--http-port", Integer.toString(exchange.httpPort()),
             "--cluster-port-base", Integer.toString(exchange.clusterPortBase())));
+        if (release == Release.V0_12_0) {
+            // The members' stored arguments then have an option that this release lacks.
+            words.add("--first-event-format=packed");
+        }
         if (hasBackgroundSnapshots()) {
             words.add("--background-snapshots-from=0");
         }
