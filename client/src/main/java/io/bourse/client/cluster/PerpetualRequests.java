@@ -5,17 +5,21 @@ import io.bourse.client.perpetual.DetailedAccount;
 import io.bourse.client.perpetual.FuturesAccount;
 import io.bourse.client.perpetual.MarginsAtRisk;
 import io.bourse.client.perpetual.Perpetual;
+import io.bourse.client.perpetual.PerpetualControls;
+import io.bourse.client.perpetual.PerpetualSafeguards;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.schema.ChangeMarginEncoder;
+import io.bourse.schema.ChangePerpetualTermsEncoder;
+import io.bourse.schema.ControlPerpetualEncoder;
 import io.bourse.schema.DefineInstrumentEncoder;
-import io.bourse.schema.ListPerpetualEncoder;
+import io.bourse.schema.ListPerpetualWithSafeguardsEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
-import io.bourse.schema.ObserveIndexEncoder;
+import io.bourse.schema.ObserveIndexWithKeyEncoder;
 import io.bourse.schema.PayFundEncoder;
+import io.bourse.schema.PerpetualAction;
 import io.bourse.schema.QueryAtRiskEncoder;
 import io.bourse.schema.QueryPerpetualEncoder;
 import io.bourse.schema.QueryPositionsEncoder;
-import io.bourse.schema.SetPerpetualTermsEncoder;
 
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,37 +33,70 @@ public final class PerpetualRequests {
     }
 
     /** Lists a perpetual, whose symbol ends with {@link Instrument#PERPETUAL_SUFFIX}. The subject of the outcome is its id. */
-    public CompletableFuture<Outcome> list(final OperatorRequests.InstrumentDefinition definition, final PerpetualTerms terms) {
+    public CompletableFuture<Outcome> list(
+        final OperatorRequests.InstrumentDefinition definition, final PerpetualTerms terms,
+        final PerpetualSafeguards safeguards) {
         final Text symbol = Text.symbol(definition.symbol());
-        return requests.command(ListPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final ListPerpetualEncoder message = new ListPerpetualEncoder().wrapAndApplyHeader(buffer, 0,
-                new MessageHeaderEncoder());
+        return requests.command(ListPerpetualWithSafeguardsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final var message = new ListPerpetualWithSafeguardsEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            final int offset = message.offset() + ListPerpetualEncoder.definitionEncodingOffset();
+            final int offset = message.offset() + ListPerpetualWithSafeguardsEncoder.definitionEncodingOffset();
             OperatorRequests.encode(symbol, definition, new DefineInstrumentEncoder().wrap(buffer, offset));
             terms.encode(message.terms());
+            safeguards.encode(message.safeguards());
         });
     }
 
-    /** Replaces the terms of a perpetual. */
-    public CompletableFuture<Outcome> setTerms(final int instrumentId, final PerpetualTerms terms) {
-        return requests.command(SetPerpetualTermsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetPerpetualTermsEncoder message = new SetPerpetualTermsEncoder().wrapAndApplyHeader(buffer, 0,
-                new MessageHeaderEncoder());
+    /** Replaces the terms at their time, or at once if that has passed. It cancels an earlier announcement. */
+    public CompletableFuture<Outcome> changeTerms(final int instrumentId, final PerpetualControls.Change change) {
+        return requests.command(ChangePerpetualTermsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final var message = new ChangePerpetualTermsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            terms.encode(message.instrumentId(instrumentId).terms());
+            change.terms().encode(message.terms());
+            change.safeguards().encode(message.safeguards());
+            message.effectiveNs(change.effectiveNs()).instrumentId(instrumentId);
         });
     }
 
-    /** Records the price of an index source, from 0 to 7, at a time in ns since the epoch. */
+    /** Records the price of an index source, from 0 to 7, at a time in ns since the epoch, with the id of the feeder's key. */
     public CompletableFuture<Outcome> observe(
-        final int instrumentId, final int source, final long priceTicks, final long timeNs) {
-        return requests.command(ObserveIndexEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final ObserveIndexEncoder message = new ObserveIndexEncoder().wrapAndApplyHeader(buffer, 0,
-                new MessageHeaderEncoder());
+        final int instrumentId, final int source, final long keyId, final long priceTicks, final long timeNs) {
+        return requests.command(ObserveIndexWithKeyEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final var message = new ObserveIndexWithKeyEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.priceTicks(priceTicks).timeNs(timeNs).instrumentId(instrumentId).source(source);
+            message.priceTicks(priceTicks).timeNs(timeNs).keyId(keyId).instrumentId(instrumentId).source(source);
         });
+    }
+
+    /** Forbids or allows fills that enlarge a position. */
+    public CompletableFuture<Outcome> setReduceOnly(final int instrumentId, final boolean isReduceOnly) {
+        return control(instrumentId, isReduceOnly ? PerpetualAction.REDUCE_ONLY : PerpetualAction.ALLOW_OPENING, 0, 0);
+    }
+
+    /** Delists a perpetual at a time in ns since the epoch, at a price or for 0 at the mean index. The time 0 cancels that. */
+    public CompletableFuture<Outcome> scheduleDelisting(final int instrumentId, final long timeNs, final long priceTicks) {
+        return control(instrumentId, PerpetualAction.SCHEDULE_DELISTING, timeNs, priceTicks);
+    }
+
+    /** Makes each transfer out pay its part of the deficit of a delisted perpetual. */
+    public CompletableFuture<Outcome> shareDeficit(final int instrumentId) {
+        return control(instrumentId, PerpetualAction.SHARE_DEFICIT, 0, 0);
+    }
+
+    /** Caps the notional of an account and its family, in minor units. The value 0 lifts the cap. */
+    public CompletableFuture<Outcome> limitCustomer(final int instrumentId, final long accountId, final long notionalMax) {
+        return control(instrumentId, PerpetualAction.LIMIT_CUSTOMER, accountId, notionalMax);
+    }
+
+    /** Lets an account take liquidated lots while its position stays within a notional in minor units. The value 0 ends that. */
+    public CompletableFuture<Outcome> offerBackstop(final long accountId, final int instrumentId, final long notionalMax) {
+        return control(accountId, instrumentId, PerpetualAction.OFFER_BACKSTOP, 0, notionalMax);
+    }
+
+    /** Cancels an account's orders in a perpetual, except its stops, unless this is repeated in time. 0 ends the countdown. */
+    public CompletableFuture<Outcome> setCountdown(final long accountId, final int instrumentId, final long durationNs) {
+        return control(accountId, instrumentId, PerpetualAction.SET_COUNTDOWN, 0, durationNs);
     }
 
     /** Pays into an insurance fund from an account, or from the fees for account 0. A negative amount pays out. */
@@ -112,16 +149,25 @@ public final class PerpetualRequests {
         });
     }
 
-    /** The commands that set and use the safeguards of a perpetual. */
-    public SafeguardRequests safeguards() {
-        return new SafeguardRequests(requests);
-    }
-
     /** The margins that have had a margin call. */
     public CompletableFuture<MarginsAtRisk> atRisk() {
         return requests.query(MarginsAtRisk.class, QueryAtRiskEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final QueryAtRiskEncoder message = new QueryAtRiskEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
+        });
+    }
+
+    private CompletableFuture<Outcome> control(
+        final int instrumentId, final PerpetualAction action, final long subject, final long value) {
+        return control(ClusterRequests.OPERATOR, instrumentId, action, subject, value);
+    }
+
+    private CompletableFuture<Outcome> control(
+        final long senderId, final int instrumentId, final PerpetualAction action, final long subject, final long value) {
+        return requests.command(ControlPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final var message = new ControlPerpetualEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            requests.header(message.header(), correlationId, senderId);
+            message.subject(subject).value(value).instrumentId(instrumentId).action(action);
         });
     }
 }

@@ -3,7 +3,7 @@ package io.bourse.simulator;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.OperatorRequests;
-import io.bourse.client.cluster.SafeguardRequests;
+import io.bourse.client.cluster.PerpetualRequests;
 import io.bourse.client.perpetual.PerpetualControls;
 import io.bourse.client.perpetual.PerpetualSafeguard;
 import io.bourse.client.perpetual.PerpetualSafeguards;
@@ -39,7 +39,7 @@ final class PerpetualOperator {
     private final ClusterRequests requests;
     private long jumpTicks;
     private int outageCount;
-    private SafeguardRequests controls;
+    private PerpetualRequests controls;
     private PerpetualTerms terms;
 
     PerpetualOperator(final Scheduler scheduler, final Host host, final ClusterRequests requests) {
@@ -63,7 +63,7 @@ final class PerpetualOperator {
         }
         terms = new PerpetualTerms(values, List.of(1),
             List.of(new PerpetualTerms.Bracket(0, 50, 10_000), new PerpetualTerms.Bracket(500_000, 40, 12_000)));
-        controls = requests.perpetuals().safeguards();
+        controls = requests.perpetuals();
         RequestErrors.awaitOk(controls.list(definition, terms, safeguards(false)));
         host.threads().start(this::feed);
     }
@@ -98,7 +98,7 @@ final class PerpetualOperator {
     Runnable restrict() {
         final int id = Market.PERPETUAL.id();
         final Consumer<Boolean> restriction = scheduler.chance(0.5) ? isOn -> controls.setReduceOnly(id, isOn) :
-            isOn -> controls.change(id, new PerpetualControls.Change(terms, safeguards(isOn), host.timeNs() + INTERVAL_NS));
+            isOn -> controls.changeTerms(id, new PerpetualControls.Change(terms, safeguards(isOn), host.timeNs() + INTERVAL_NS));
         host.threads().start(() -> restriction.accept(true));
         return () -> host.threads().start(() -> restriction.accept(false));
     }

@@ -59,8 +59,7 @@ public final class IndexResource {
         final long timeNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(parameters.required("timestamp")));
         final long keyId = SafeguardFields.keyId(call.principal().apiKey());
         final int id = instrument.instrumentId();
-        final Outcome outcome = futures.safeguards().map(requests -> requests.observe(id, source - 1, keyId, priceTicks, timeNs))
-            .orElseGet(() -> cluster.perpetuals().observe(id, source - 1, priceTicks, timeNs)).join();
+        final Outcome outcome = cluster.perpetuals().observe(id, source - 1, keyId, priceTicks, timeNs).join();
         final ResultCode code = outcome.code();
         final var actor = new AuditLog.Actor(call.principal().user().userId(), call.principal().apiKey(),
             call.request().remoteAddress());

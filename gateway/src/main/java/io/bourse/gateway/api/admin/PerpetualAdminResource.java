@@ -105,7 +105,7 @@ public final class PerpetualAdminResource {
         final PerpetualListing listing = listing(call.parameters());
         final PerpetualSafeguards safeguards = safeguards(call, listing);
         consents.listPerpetual(call);
-        final Outcome outcome = awaitValid(futures.requiredSafeguards().list(listing.definition(), listing.terms(), safeguards));
+        final Outcome outcome = awaitValid(futures.requests().list(listing.definition(), listing.terms(), safeguards));
         catalogue.awaitInstrument(outcome.instrumentId());
         return AdminResource.done(outcome, "Listed Perpetual", listing.instrument().symbol());
     }
@@ -126,7 +126,7 @@ public final class PerpetualAdminResource {
         });
         consents.changePerpetual(call);
         final PerpetualControls.Change change = new PerpetualControls.Change(terms, safeguards, effectiveNs);
-        final Outcome outcome = awaitValid(futures.requiredSafeguards().change(instrument.instrumentId(), change));
+        final Outcome outcome = awaitValid(futures.requests().changeTerms(instrument.instrumentId(), change));
         futures.forget(instrument);
         return new Done(effectiveNs > outcome.timestampNs() ? "Announced Terms" : "Set Terms");
     }

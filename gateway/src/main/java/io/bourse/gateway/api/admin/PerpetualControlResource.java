@@ -69,7 +69,7 @@ public final class PerpetualControlResource {
         final Instrument market = market(call);
         final boolean isReduceOnly = Boolean.parseBoolean(call.parameters().required("is_reduce_only"));
         consents.changePerpetual(call);
-        await(market, futures.requiredSafeguards().setReduceOnly(market.instrumentId(), isReduceOnly),
+        await(market, futures.requests().setReduceOnly(market.instrumentId(), isReduceOnly),
             "The market is delisted, or its delisting keeps it reduce-only.");
         return new Done("Set Restriction");
     }
@@ -85,7 +85,7 @@ public final class PerpetualControlResource {
             parameters.units(TradingCode.INVALID_PRICE, "settlement_price", market::parsePrice);
         if (priceTicks == 0) {
             consents.delistPerpetual(call);
-            await(market, futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), timeNs, 0),
+            await(market, futures.requests().scheduleDelisting(market.instrumentId(), timeNs, 0),
                 "The market is delisted.");
         } else {
             // A chosen price can pay out the fund.
@@ -97,7 +97,7 @@ public final class PerpetualControlResource {
     private Done withdrawDelisting(final HttpCall call) {
         final Instrument market = market(call);
         consents.delistPerpetual(call);
-        await(market, futures.requiredSafeguards().scheduleDelisting(market.instrumentId(), 0, 0), "The market is delisted.");
+        await(market, futures.requests().scheduleDelisting(market.instrumentId(), 0, 0), "The market is delisted.");
         return new Done("Withdrew Delisting");
     }
 
@@ -113,7 +113,7 @@ public final class PerpetualControlResource {
         final long accountId = customer(call);
         final long notionalMax = ListingFields.amount(call.parameters(), "notional_limit", null, market.quote());
         consents.changePerpetual(call);
-        await(market, futures.requiredSafeguards().limitCustomer(market.instrumentId(), accountId, notionalMax),
+        await(market, futures.requests().limitCustomer(market.instrumentId(), accountId, notionalMax),
             "The market is delisted.");
         return new Done("Set Limit");
     }

@@ -238,7 +238,7 @@ public final class FuturesAccountEndpoints {
         final Instrument it = call.instrument(catalogue);
         final String durationMs = call.form().required("countdownTime");
         final long durationNs = TimeUnit.MILLISECONDS.toNanos(call.form().number("countdownTime", 0));
-        RequestErrors.awaitOk(futures.requiredSafeguards().setCountdown(call.accountId(), it.instrumentId(), durationNs));
+        RequestErrors.awaitOk(futures.requests().setCountdown(call.accountId(), it.instrumentId(), durationNs));
         return HttpAnswer.ok(Json.object("symbol", MarketEndpoints.symbol(it), "countdownTime", durationMs));
     }
 

@@ -181,7 +181,7 @@ public final class FuturesResource {
         final Instrument market = instrument(call);
         final long notionalMax = new BigDecimal(call.parameters().required("backstop_notional")).signum() == 0 ? 0 :
             call.parameters().units(TradingCode.INVALID_AMOUNT, "backstop_notional", market.quote()::parseAmount);
-        final ResultCode code = futures.requiredSafeguards()
+        final ResultCode code = futures.requests()
             .offerBackstop(call.principal().accountId(), market.instrumentId(), notionalMax).join().code();
         if (code == ResultCode.INVALID_AMOUNT) {
             throw TradingCode.INVALID_AMOUNT.error("The backstop_notional must be from 0 to the market's max_position_notional.");

@@ -6,7 +6,7 @@ import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.client.cluster.SafeguardRequests;
+import io.bourse.client.cluster.PerpetualRequests;
 import io.bourse.client.perpetual.ControlledPerpetual;
 import io.bourse.client.perpetual.DetailedAccount;
 import io.bourse.client.perpetual.FuturesAccount;
@@ -15,7 +15,6 @@ import io.bourse.client.perpetual.Mark;
 import io.bourse.client.perpetual.Perpetual;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.transport.limits.TransferLimit;
-import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.CommandResultDecoder;
@@ -29,7 +28,6 @@ import org.agrona.DirectBuffer;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,7 +49,6 @@ public final class Futures implements ClusterEventListener {
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
     /** It is null until the members have shown that they know these commands. */
-    private volatile SafeguardRequests safeguards;
     private boolean hasNewMarks;
 
     public Futures(final ClusterRequests cluster, final Catalogue catalogue, final TransferLimit transferLimit) {
@@ -107,18 +104,9 @@ public final class Futures implements ClusterEventListener {
         return found;
     }
 
-    /** The commands of release 0.11, unless an earlier member leads. It may wait for the members. */
-    public Optional<SafeguardRequests> safeguards() {
-        if (safeguards == null) {
-            safeguards = cluster.perpetuals().safeguards();
-        }
-        return Optional.ofNullable(safeguards);
-    }
-
-    /** The same for a request that cannot do without them. */
-    public SafeguardRequests requiredSafeguards() {
-        return safeguards().orElseThrow(() -> RequestCode.INVALID_STATE.error(
-            "This needs a leader of release 0.11 or later. Finish the upgrade of the members."));
+    /** The commands that the operators and feeders of perpetuals send. */
+    public PerpetualRequests requests() {
+        return cluster.perpetuals();
     }
 
     /** Makes the next {@link #market} ask the members. */
