@@ -2,6 +2,9 @@ package io.bourse.marketdata;
 
 import io.bourse.client.EventCheckpoint;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The checkpoint stored in Redis with the data: the newest event contained and the minute whose bars are open. It is
  * written atomically with the data and compared before each write, so it both fences off other writers and shows how
@@ -12,6 +15,9 @@ import io.bourse.client.EventCheckpoint;
  */
 record StoredCheckpoint(EventCheckpoint event, long minuteMs) {
     private static final long VERSION = 1;
+    /** Only the epoch may be negative. */
+    private static final Pattern TEXT = Pattern.compile(
+        VERSION + " (?<epoch>-?\\d+) (?<sequence>\\d+) (?<start>\\d+) (?<next>\\d+) (?<hash>\\d+) (?<minute>\\d+)");
     private static final String REBUILDING = "rebuilding ";
     private static final String REQUEST = "rebuild ";
 
@@ -23,14 +29,16 @@ record StoredCheckpoint(EventCheckpoint event, long minuteMs) {
 
     /** Parses a checkpoint; null if the text is not one or has another version. */
     static StoredCheckpoint parse(final String text) {
+        final Matcher stored = TEXT.matcher(text);
+        if (!stored.matches()) {
+            return null;
+        }
         try {
-            // The epoch may be any 64-bit number, including negative ones.
-            final String[] words = text.split(" ", 3);
-            final long[] numbers = StoredNumbers.parse(words.length == 3 ? words[0] + ' ' + words[2] : text, 6);
-            return numbers[0] != VERSION || numbers[4] > 0xFFFF_FFFFL ? null : new StoredCheckpoint(
-                new EventCheckpoint(Long.parseLong(words[1]), numbers[1], numbers[2], numbers[3], (int) numbers[4]),
-                numbers[5]);
-        } catch (final MarketDataException | NumberFormatException e) {
+            final EventCheckpoint event = new EventCheckpoint(Long.parseLong(stored.group("epoch")),
+                Long.parseLong(stored.group("sequence")), Long.parseLong(stored.group("start")),
+                Long.parseLong(stored.group("next")), Integer.parseUnsignedInt(stored.group("hash")));
+            return new StoredCheckpoint(event, Long.parseLong(stored.group("minute")));
+        } catch (final NumberFormatException tooLarge) {
             return null;
         }
     }
