@@ -26,8 +26,8 @@ public final class QuoteRequests {
     /** Replaces 1 to {@link #QUOTES_MAX} quotes of a quote set. The outcome lists the rejected sides. */
     public CompletableFuture<Outcome> massQuote(final long accountId, final int quoteSetId, final List<Quote> quotes) {
         final int groupLength = QuotesEncoder.sbeHeaderSize() + quotes.size() * QuotesEncoder.sbeBlockLength();
-        final boolean onlyWithdraws = quotes.stream().allMatch(quote -> quote.bidLots() == 0 && quote.askLots() == 0);
-        final RequestKind kind = onlyWithdraws ? RequestKind.CANCEL : RequestKind.COMMAND;
+        final boolean onlyCancels = quotes.stream().allMatch(quote -> quote.bidLots() == 0 && quote.askLots() == 0);
+        final RequestKind kind = onlyCancels ? RequestKind.CANCEL : RequestKind.COMMAND;
         return requests.command(kind, MassQuoteEncoder.BLOCK_LENGTH + groupLength, (buffer, correlationId) -> {
             final MassQuoteEncoder message =
                 new MassQuoteEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
@@ -71,7 +71,7 @@ public final class QuoteRequests {
         });
     }
 
-    /** A two-sided quote. A quantity of 0 withdraws the side. */
+    /** A two-sided quote. A quantity of 0 cancels the side. */
     public record Quote(int instrumentId, long bidPriceTicks, long bidLots, long askPriceTicks, long askLots) {
         /** Writes it as an entry of a mass quote. */
         public void encode(final QuotesEncoder entry) {

@@ -42,7 +42,7 @@ public final class PromoteCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Only say how far the copy reaches.")
     private boolean isDryRun;
 
-    @Option(names = "--undo", description = "Withdraws a promotion that has failed before any member of this site had data. "
+    @Option(names = "--undo", description = "Cancels a promotion that has failed before any member of this site had data. "
         + "The standby then follows the first site again, and no longer stops it.")
     private boolean isUndo;
 

@@ -67,7 +67,7 @@ final class PlantedFaultsTest {
         BAD_PRICE_LEAVES_OLD_QUOTES(PROTOCOLS, "the end of its old quote beside a bad price",
             new Change("gateway/trading/orders/QuoteForm", "rejectedSides.add(new RejectedSide(instrument, side, reason));",
                 "if (side != null) { throw reason; }")),
-        WITHDRAWAL_WAITS_FOR_THE_RATE_LIMIT(PROTOCOLS, "a withdrawal beyond its rate limit",
+        CANCEL_WAITS_FOR_THE_RATE_LIMIT(PROTOCOLS, "a cancel beyond its rate limit",
             new Change("gateway/api/fix/Inbox", "usualNs - CREDIT_NS", "usualNs")),
         OPEN_ORDERS_MIX_REPORTS(PROTOCOLS, "a list of open orders that is not the one after report",
             new Change("gateway/trading/reports/OrderSnapshot", "if (!isIncluded(report))", "if (report == null)")),

@@ -67,7 +67,7 @@ final class BinaryRequests {
             case Request.Protect it ->
                 client.resetProtection().quoteSetId(QUOTE_SET).windowNs(TimeUnit.SECONDS.toNanos(10)).maxFills(it.maxFills())
                     .maxNetQuantity(it.maxNetLots());
-            case Request.Withdraw it ->
+            case Request.CancelQuote it ->
                 client.massQuote().quoteSetId(QUOTE_SET).quotesCount(1).next().instrumentId(it.market().id());
             case Request.Quote it -> client.massQuote().quoteSetId(QUOTE_SET).quotesCount(1).next().instrumentId(it.market().id())
                 .bidPrice(it.bidPrice()).bidQuantity(it.quantity()).askPrice(it.askPrice()).askQuantity(it.quantity());

@@ -155,7 +155,7 @@ public final class FixClient extends ModelClient {
             case Request.Replace it ->
                 amend(new Request.Amend(it.original(), it.order().get(PRICE), it.order().get(QUANTITY), id));
             case Request.Protect it -> send(FixRequests.protection(id, it), id, null, null);
-            case Request.Withdraw it -> send(FixRequests.quoteCancel(id, it.market()), id, null, null);
+            case Request.CancelQuote it -> send(FixRequests.quoteCancel(id, it.market()), id, null, null);
             case Request.Review _ ->
                 session.send(scheduler.chance(0.5) ? FixRequests.massStatus(id) : FixRequests.protectionStatus(id));
             case Request.Quote it -> send(FixRequests.quote(id, it), id, null, null);

@@ -52,8 +52,8 @@ sealed interface Request {
     record Quote(Market market, long bidPrice, long askPrice, long quantity) implements Request {
     }
 
-    /** Withdraws the quote in a market. */
-    record Withdraw(Market market) implements Request {
+    /** Cancels the quote in a market. */
+    record CancelQuote(Market market) implements Request {
     }
 
     /** Asks for all open orders, and for the protection of the quote set. */

@@ -46,7 +46,7 @@ public final class V1Client extends WebClient {
             case Request.Replace it -> replace(it, line);
             case Request.Protect it -> line.v1("POST", "/quotes/protection",
                 new Fields().with("window_ms", 10_000).with("max_fills", it.maxFills()).with("max_net_lots", it.maxNetLots()));
-            case Request.Withdraw it ->
+            case Request.CancelQuote it ->
                 line.v1("POST", "/quotes", new Fields().with("quotes", List.of(new Fields().with("market", it.market()))));
             case Request.Review _ -> line.v1("GET", "/quotes/protection", null);
             case Request.Quote it -> line.v1("POST", "/quotes", new Fields().with("quotes", List.of(new Fields()

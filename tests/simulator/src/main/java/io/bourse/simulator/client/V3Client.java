@@ -57,7 +57,7 @@ public final class V3Client extends WebClient {
                 final Reply reply = line.v3("GET", "/order", "order.status", about(it.order()));
                 onOrder(reply, reply.body());
             }
-            case Request.Protect _, Request.Quote _, Request.Withdraw _, Request.Review _, Request.Margin _ ->
+            case Request.Protect _, Request.Quote _, Request.CancelQuote _, Request.Review _, Request.Margin _ ->
                 readOpenOrders(line);
         }
     }

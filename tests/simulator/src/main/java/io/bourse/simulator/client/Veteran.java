@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 /**
  * A market maker with an old and large account. It goes through each protocol once, and checks that its logons, reports and
- * withdrawals cost no more steps or time than they would on a new account, and that its streams have a defined beginning.
+ * cancels cost no more steps or time than they would on a new account, and that its streams have a defined beginning.
  */
 public final class Veteran extends ModelClient {
     /** A logon needs up to a dozen steps. The account has more pages of open orders than this, and far more packets. */
@@ -82,7 +82,7 @@ public final class Veteran extends ModelClient {
     public void start() {
         host.threads().start(() -> {
             past.grow();
-            Stream.<Runnable>of(this::reconnectByFix, this::withdrawQuotes, this::quoteOffTheTick, this::followBinanceStream,
+            Stream.<Runnable>of(this::reconnectByFix, this::cancelQuotes, this::quoteOffTheTick, this::followBinanceStream,
                     this::resumeAndListByBinary, this::combineStreams)
                 .takeWhile(_ -> !scheduler.trace().hasViolations()).forEach(Runnable::run);
             fix.disconnect("it is done");
@@ -111,7 +111,7 @@ public final class Veteran extends ModelClient {
         expectPromptly("the fill that it has missed in FIX", () -> filledNames.contains(name));
     }
 
-    private void withdrawQuotes() {
+    private void cancelQuotes() {
         fix.send(FixRequests.protection("limits", new Request.Protect(100, 0)));
         quote();
         fix.send(FixRequests.quoteCancel("alone", Market.SOL_USDC));
@@ -124,7 +124,7 @@ public final class Veteran extends ModelClient {
         }
         fix.send(FixRequests.massStatus("all"));
         fix.send(FixRequests.quoteCancel("throttled", Market.SOL_USDC));
-        await("the effect of a withdrawal beyond its rate limit", PROMPT_NS_MAX, () -> quotedPrices().isEmpty());
+        await("the effect of a cancel beyond its rate limit", PROMPT_NS_MAX, () -> quotedPrices().isEmpty());
     }
 
     private void quoteOffTheTick() {

@@ -73,7 +73,7 @@ public final class Workload {
             case 4 -> new Request.Protect(random.nextInt(2, 20), scheduler.chance(0.5) ? 0 : quantity());
             case 5, 6 -> new Request.Quote(market, passivePrice(Side.BUY), passivePrice(Side.SELL), quantity());
             case 7 -> scheduler.chance(0.3) ? new Request.CancelAll(market) : new Request.Enter(order(market));
-            case 8 -> scheduler.chance(0.5) ? new Request.Withdraw(market) : new Request.Review();
+            case 8 -> scheduler.chance(0.5) ? new Request.CancelQuote(market) : new Request.Review();
             default -> new Request.Enter(order(market));
         };
     }
