@@ -8,8 +8,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,12 +102,8 @@ public abstract class Node<T extends Node.Transaction, S> {
 
     /** The response to a request. */
     public byte[] respond(final byte[] request) {
-        try {
-            final JsonNode json = JSON.readTree(request);
-            return JSON.writeValueAsBytes(result(json.get("method").asString(), json.path("params")));
-        } catch (final IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        final JsonNode json = JSON.readTree(request);
+        return JSON.writeValueAsBytes(result(json.get("method").asString(), json.path("params")));
     }
 
     private Map<String, Object> result(final String method, final JsonNode parameters) {
