@@ -286,11 +286,7 @@ final class ExchangeProcess implements AutoCloseable {
     }
 
     JsonNode credentials() {
-        try {
-            return RestClient.JSON.readTree(credentialsFile().toFile());
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return RestClient.JSON.readTree(credentialsFile().toFile());
     }
 
     Path credentialsFile() {
