@@ -9,7 +9,6 @@ import io.bourse.gateway.trading.reports.AccountFeed;
 import io.bourse.gateway.trading.reports.AccountFeeds;
 import io.bourse.gateway.trading.reports.Recordings;
 import io.bourse.gateway.trading.reports.Report;
-import io.bourse.gateway.trading.reports.ReportDecoder;
 import io.bourse.gateway.trading.reports.ReportReplay;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestCode;
@@ -77,7 +76,7 @@ public final class PrivateStreams implements ClusterEventListener {
         final Map<String, Object> report = Json.object("e", kind, "E", eventSequence);
         report.putAll(Json.fields(fields));
         Optional.ofNullable(readersByAccountId.get(accountId))
-            .ifPresent(readers -> readers.send(ReportDecoder.UNNUMBERED, UserReader.update(ReportDecoder.UNNUMBERED, report)));
+            .ifPresent(readers -> readers.send(Report.UNNUMBERED, UserReader.update(Report.UNNUMBERED, report)));
     }
 
     synchronized void subscribe(final long accountId, final UserReader reader) {

@@ -8,7 +8,6 @@ import io.bourse.gateway.trading.reports.OrderChange;
 import io.bourse.gateway.trading.reports.OrderReport;
 import io.bourse.gateway.trading.reports.OrderState;
 import io.bourse.gateway.trading.reports.Report;
-import io.bourse.gateway.trading.reports.ReportDecoder;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.websocket.Update;
 import io.bourse.schema.Side;
@@ -30,7 +29,7 @@ final class UserMessages {
     /** The result is empty if the stream has no such message, or if the catalogue lacks its market or asset. */
     List<Update> of(final Report report) {
         return Stream.concat(fields(report).map(fields -> UserReader.update(report.stamp().number(), fields)).stream(),
-            protection(report).map(fields -> UserReader.update(ReportDecoder.UNNUMBERED, fields)).stream()).toList();
+            protection(report).map(fields -> UserReader.update(Report.UNNUMBERED, fields)).stream()).toList();
     }
 
     private static Optional<Map<String, Object>> protection(final Report report) {

@@ -1,6 +1,6 @@
 package io.bourse.gateway.api.rest;
 
-import io.bourse.gateway.trading.reports.ReportDecoder;
+import io.bourse.gateway.trading.reports.Report;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.websocket.Update;
 import io.bourse.gateway.transport.websocket.WebSocketSession;
@@ -33,7 +33,7 @@ final class UserReader {
 
     /** A report as it is sent. */
     static Update update(final long number, final Map<String, Object> report) {
-        if (number != ReportDecoder.UNNUMBERED) {
+        if (number != Report.UNNUMBERED) {
             report.put("report_number", number);
         }
         return new Update(WebSocketSession.USER_STREAM, Json.text(report));
@@ -46,7 +46,7 @@ final class UserReader {
     /** A new report from the event stream. */
     synchronized void onReport(final long number, final Update update) {
         if (held == null) {
-            if (number == ReportDecoder.UNNUMBERED || number >= firstNewNumber) {
+            if (number == Report.UNNUMBERED || number >= firstNewNumber) {
                 send(update);
             }
         } else if (held.size() < HELD_MAX) {

@@ -6,7 +6,7 @@ import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.schema.BalanceChangedDecoder;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.DeadManTimerSetDecoder;
-import io.bourse.schema.EventHeaderDecoder;
+import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
@@ -27,7 +27,12 @@ public final class AccountFeeds implements ClusterEventListener {
     /** The feeds with a report of the current command. */
     private final Set<AccountFeed> changed = new LinkedHashSet<>();
     private final ReportAdapter numbered = new ReportAdapter(new Numbered());
-    private final ReportDecoder unnumbered = new ReportDecoder(new Unnumbered());
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final OrderListAcceptedDecoder list = new OrderListAcceptedDecoder();
+    private final BalanceChangedDecoder balance = new BalanceChangedDecoder();
+    private final TransferAppliedDecoder transfer = new TransferAppliedDecoder();
+    private final DeadManTimerSetDecoder countdown = new DeadManTimerSetDecoder();
+    private final PositionChangedDecoder position = new PositionChangedDecoder();
     private final ClusterRequests cluster;
     private long lastEventSequence;
 
@@ -60,8 +65,55 @@ public final class AccountFeeds implements ClusterEventListener {
         lastEventSequence = eventSequence;
         if (!feeds.isEmpty() || !changed.isEmpty()) {
             numbered.onEvent(buffer, offset);
-            unnumbered.onEvent(buffer, offset);
+            onUnnumbered(buffer, offset);
         }
+    }
+
+    private void onUnnumbered(final DirectBuffer buffer, final int offset) {
+        switch (EventFrame.templateId(buffer, offset)) {
+            case OrderListAcceptedDecoder.TEMPLATE_ID -> {
+                if (isFollowed(list.wrapAndApplyHeader(buffer, offset, header).accountId())) {
+                    publish(list.accountId(), new Report.ListAccepted(stamp(buffer, offset), list.orderListId(),
+                        list.instrumentId(), list.listType(), PackedAscii.unpack(list.clientListId())));
+                }
+            }
+            case BalanceChangedDecoder.TEMPLATE_ID -> {
+                if (isFollowed(balance.wrapAndApplyHeader(buffer, offset, header).accountId())) {
+                    publish(balance.accountId(), new Report.Balance(stamp(buffer, offset), balance.assetId(),
+                        balance.available(), balance.locked(), balance.availableDelta(), balance.cause()));
+                }
+            }
+            case PositionChangedDecoder.TEMPLATE_ID -> {
+                if (isFollowed(position.wrapAndApplyHeader(buffer, offset, header).accountId())) {
+                    publish(position.accountId(),
+                        new Report.Position(stamp(buffer, offset), FuturesEntry.of(position), PositionTail.of(position)));
+                }
+            }
+            case TransferAppliedDecoder.TEMPLATE_ID -> {
+                final Report.Stamp stamp = stamp(buffer, offset);
+                transfer.wrapAndApplyHeader(buffer, offset, header);
+                publish(transfer.accountId(), new Report.Transfer(stamp, transfer.assetId(), transfer.amount(), false));
+                publish(transfer.toAccountId(), new Report.Transfer(stamp, transfer.assetId(), transfer.amount(), true));
+            }
+            case DeadManTimerSetDecoder.TEMPLATE_ID -> {
+                countdown.wrapAndApplyHeader(buffer, offset, header);
+                publish(countdown.accountId(), new Report.Countdown(stamp(buffer, offset), countdown.deadlineNs()));
+            }
+            case CommandResultDecoder.TEMPLATE_ID -> {
+                if (!changed.isEmpty()) {
+                    final Report end = new Report.CommandEnd(stamp(buffer, offset));
+                    changed.forEach(feed -> feed.onReport(end));
+                    changed.clear();
+                }
+            }
+            default -> {
+                // The other events have a report number, or are not about one account's trading.
+            }
+        }
+    }
+
+    private boolean isFollowed(final long accountId) {
+        return feeds.containsKey(accountId);
     }
 
     private void publish(final long accountId, final Report report) {
@@ -72,8 +124,9 @@ public final class AccountFeeds implements ClusterEventListener {
         }
     }
 
-    private static Report.Stamp stamp(final EventHeaderDecoder event) {
-        return new Report.Stamp(ReportDecoder.UNNUMBERED, event.eventSequence(), event.timestampNs());
+    private static Report.Stamp stamp(final DirectBuffer event, final int offset) {
+        return new Report.Stamp(
+            Report.UNNUMBERED, EventFrame.eventSequence(event, offset), EventFrame.timestampNs(event, offset));
     }
 
     private final class Numbered implements ReportAdapter.Listener {
@@ -81,57 +134,12 @@ public final class AccountFeeds implements ClusterEventListener {
 
         @Override
         public boolean wants(final long accountId, final long number) {
-            return feeds.containsKey(accountId);
+            return isFollowed(accountId);
         }
 
         @Override
         public void onReport(final long accountId, final long number, final Frame frame, final int tailLength) {
             publish(accountId, parser.parse(frame.bytes(), frame.length(), tailLength));
-        }
-    }
-
-    private final class Unnumbered implements ReportDecoder.Readers, ReportListener {
-        @Override
-        public ReportListener of(final long accountId, final long reportNumber) {
-            return reportNumber == ReportDecoder.UNNUMBERED && feeds.containsKey(accountId) ? this : ReportDecoder.NOBODY;
-        }
-
-        @Override
-        public void onCommandEnd(final CommandResultDecoder result) {
-            if (!changed.isEmpty()) {
-                final Report end = new Report.CommandEnd(stamp(result.header()));
-                changed.forEach(feed -> feed.onReport(end));
-                changed.clear();
-            }
-        }
-
-        @Override
-        public void onListAccepted(final OrderListAcceptedDecoder event) {
-            publish(event.accountId(), new Report.ListAccepted(stamp(event.header()), event.orderListId(), event.instrumentId(),
-                event.listType(), PackedAscii.unpack(event.clientListId())));
-        }
-
-        @Override
-        public void onBalance(final BalanceChangedDecoder event) {
-            publish(event.accountId(), new Report.Balance(stamp(event.header()),
-                event.assetId(), event.available(), event.locked(), event.availableDelta(), event.cause()));
-        }
-
-        @Override
-        public void onTransfer(final TransferAppliedDecoder event, final boolean isIncoming) {
-            publish(isIncoming ? event.toAccountId() : event.accountId(),
-                new Report.Transfer(stamp(event.header()), event.assetId(), event.amount(), isIncoming));
-        }
-
-        @Override
-        public void onCountdown(final DeadManTimerSetDecoder event) {
-            publish(event.accountId(), new Report.Countdown(stamp(event.header()), event.deadlineNs()));
-        }
-
-        @Override
-        public void onPosition(final PositionChangedDecoder event) {
-            publish(event.accountId(),
-                new Report.Position(stamp(event.header()), FuturesEntry.of(event), PositionTail.of(event)));
         }
     }
 }

@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 /** Something that the owner of an account is told, in no particular protocol. */
 public sealed interface Report permits OrderReport, Report.QuoteRejected, Report.RequestDone, Report.ListAccepted, Report.Balance,
     Report.Transfer, Report.Countdown, Report.Position, Report.CommandEnd {
+    /** The number of a report that has none. */
+    long UNNUMBERED = 0;
+
     /**
      * The place of a report. The reports of one command have one time.
      *

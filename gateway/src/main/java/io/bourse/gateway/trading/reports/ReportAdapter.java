@@ -1,8 +1,11 @@
 package io.bourse.gateway.trading.reports;
 
 import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.OpenSessionDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
+import io.bourse.schema.OrderCancelledDecoder;
 import io.bourse.schema.OrderDescriptionDecoder;
 import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
@@ -34,8 +37,8 @@ import org.agrona.DirectBuffer;
 
 import java.nio.ByteOrder;
 
-/** Encodes the reports of accounts as frames of the binary protocol. Used by one thread. */
-public final class ReportAdapter implements ReportListener {
+/** Encodes the reports of accounts as frames of the binary protocol. It allocates nothing, and is used by one thread. */
+public final class ReportAdapter {
     private static final OrderLabel[] LABELS = OrderLabel.values();
     /** Every report begins with its number and its time. */
     private static final int BLOCK = Frame.BODY + MessageHeaderEncoder.ENCODED_LENGTH;
@@ -51,6 +54,16 @@ public final class ReportAdapter implements ReportListener {
         void onReport(long accountId, long number, Frame frame, int tailLength);
     }
 
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
+    private final TradeDecoder trade = new TradeDecoder();
+    private final PreventedMatchDecoder prevented = new PreventedMatchDecoder();
+    private final OrderAmendedDecoder amended = new OrderAmendedDecoder();
+    private final OrderTriggeredDecoder triggered = new OrderTriggeredDecoder();
+    private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
+    private final OrderExpiredDecoder expired = new OrderExpiredDecoder();
+    private final QuoteRejectedDecoder rejected = new QuoteRejectedDecoder();
+    private final CommandResultDecoder result = new CommandResultDecoder();
     private final OrderAcceptedEncoder orderAccepted = new OrderAcceptedEncoder();
     private final FillEncoder fill = new FillEncoder();
     private final MatchPreventedEncoder matchPrevented = new MatchPreventedEncoder();
@@ -60,62 +73,55 @@ public final class ReportAdapter implements ReportListener {
     private final QuoteRejectedEncoder quoteRejected = new QuoteRejectedEncoder();
     private final RequestDoneEncoder requestDone = new RequestDoneEncoder();
     private final Frame frame = new Frame();
-    private final ReportDecoder decoder;
     private final Listener listener;
     private final OrderDescriptions descriptions = new OrderDescriptions();
     private DirectBuffer eventBuffer;
     private int eventOffset;
+    /** Of the report that is being written. */
+    private long accountId;
+    private long number;
 
     /** Creates an adapter that passes the wanted reports to a listener. */
     public ReportAdapter(final Listener listener) {
         this.listener = listener;
-        decoder = new ReportDecoder((accountId, number) ->
-            number != ReportDecoder.UNNUMBERED && listener.wants(accountId, number) ? this : ReportDecoder.NOBODY);
     }
 
-    /** Takes any event of the stream. */
+    /** Takes any event of the stream. A match gives a report to both accounts, first to the maker. */
     public void onEvent(final DirectBuffer buffer, final int offset) {
         eventBuffer = buffer;
         eventOffset = offset;
-        decoder.onEvent(buffer, offset);
-    }
-
-    private void append(final long accountId, final long number, final Packed4Decoder clientOrderId) {
-        publish(accountId, number, ReportTail.append(frame, beginTail(description()), clientOrderId));
-    }
-
-    private void publish(final long accountId, final long number, final int tailLength) {
-        frame.buffer().putLong(NUMBER, number, ByteOrder.LITTLE_ENDIAN);
-        frame.buffer().putLong(TIME, EventFrame.timestampNs(eventBuffer, eventOffset), ByteOrder.LITTLE_ENDIAN);
-        listener.onReport(accountId, number, frame, tailLength);
-    }
-
-    private int beginTail(final int description) {
-        return ReportTail.write(frame, EventFrame.eventSequence(eventBuffer, eventOffset), eventBuffer, description);
-    }
-
-    private int description() {
-        return OrderDescriptions.first(eventBuffer, eventOffset);
-    }
-
-    private int description(final Party party) {
-        final int ofMaker = description();
-        return party.isMaker() || ofMaker == OrderDescriptions.NONE ? ofMaker : OrderDescriptions.end(eventBuffer, ofMaker);
-    }
-
-    private void appendFill(final long accountId, final long number, final int description) {
-        if (description == OrderDescriptions.NONE) {
-            fill.clientOrderId(0).quoteSetId(0).triggersProtection(flag(false));
-        } else {
-            final OrderDescriptionDecoder order = descriptions.read(eventBuffer, description);
-            fill.clientOrderId(OrderNumber.decode(order.clientOrderId())).quoteSetId(order.quoteSetId())
-                .triggersProtection(order.triggersProtection());
+        switch (EventFrame.templateId(buffer, offset)) {
+            case OrderAcceptedDecoder.TEMPLATE_ID -> onAccepted(accepted.wrapAndApplyHeader(buffer, offset, header));
+            case TradeDecoder.TEMPLATE_ID -> {
+                onFill(trade.wrapAndApplyHeader(buffer, offset, header), true);
+                onFill(trade, false);
+            }
+            case PreventedMatchDecoder.TEMPLATE_ID -> {
+                onPrevented(prevented.wrapAndApplyHeader(buffer, offset, header), true);
+                onPrevented(prevented, false);
+            }
+            case OrderAmendedDecoder.TEMPLATE_ID -> onAmended(amended.wrapAndApplyHeader(buffer, offset, header));
+            case OrderTriggeredDecoder.TEMPLATE_ID -> onTriggered(triggered.wrapAndApplyHeader(buffer, offset, header));
+            case OrderCancelledDecoder.TEMPLATE_ID -> onCancelled(cancelled.wrapAndApplyHeader(buffer, offset, header));
+            case OrderExpiredDecoder.TEMPLATE_ID -> {
+                if (OffBookFill.isIn(expired.wrapAndApplyHeader(buffer, offset, header))) {
+                    onFilledOffBook(expired);
+                } else {
+                    onExpired(expired);
+                }
+            }
+            case QuoteRejectedDecoder.TEMPLATE_ID -> onQuoteRejected(rejected.wrapAndApplyHeader(buffer, offset, header));
+            case CommandResultDecoder.TEMPLATE_ID -> onResult(result.wrapAndApplyHeader(buffer, offset, header));
+            default -> {
+                // The other events have no report number.
+            }
         }
-        publish(accountId, number, beginTail(description));
     }
 
-    @Override
-    public void onAccepted(final OrderAcceptedDecoder event) {
+    private void onAccepted(final OrderAcceptedDecoder event) {
+        if (!begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
         orderAccepted.wrapAndApplyHeader(frame.begin(OrderAcceptedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .orderId(event.orderId())
             .clientOrderId(OrderNumber.decode(event.clientOrderId()))
@@ -139,28 +145,33 @@ public final class ReportAdapter implements ReportListener {
         for (final OrderLabel label : LABELS) {
             LabelFields.ORDER_ACCEPTED.put(orderAccepted.buffer(), orderAccepted.offset(), label, LabelTail.get(event, label));
         }
-        append(event.accountId(), event.reportNumber(), event.clientOrderId());
+        publish(event.clientOrderId());
     }
 
-    @Override
-    public void onFill(final TradeDecoder event, final Party party) {
+    private void onFill(final TradeDecoder event, final boolean isMaker) {
+        if (!begin(isMaker ? event.makerAccountId() : event.takerAccountId(),
+            isMaker ? event.makerReportNumber() : event.takerReportNumber())) {
+            return;
+        }
         fill.wrapAndApplyHeader(frame.begin(FillEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .orderId(party.orderId())
+            .orderId(isMaker ? event.makerOrderId() : event.takerOrderId())
             .tradeId(event.tradeId())
             .price(event.priceTicks())
             .quantity(event.quantityLots())
             .quoteAmount(event.quoteAmount())
-            .fee(party.fee(event))
-            .feeAssetId(party.feeAssetId(event))
-            .remaining(party.remainingLots())
+            .fee(isMaker ? event.makerFee() : event.takerFee())
+            .feeAssetId(isMaker ? event.makerFeeAssetId() : event.takerFeeAssetId())
+            .remaining(isMaker ? event.makerRemainingLots() : event.takerRemainingLots())
             .instrumentId(event.instrumentId())
-            .side(Side.get(party.side().value()))
-            .isMaker(flag(party.isMaker()));
-        appendFill(party.accountId(), party.reportNumber(), description(party));
+            .side(side(event.takerSide(), isMaker))
+            .isMaker(flag(isMaker));
+        publishFill(description(isMaker));
     }
 
-    @Override
-    public void onFilledOffBook(final OrderExpiredDecoder event) {
+    private void onFilledOffBook(final OrderExpiredDecoder event) {
+        if (!begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
         fill.wrapAndApplyHeader(frame.begin(FillEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .orderId(event.orderId())
             .tradeId(OffBookFill.id(event.orderId()))
@@ -173,24 +184,29 @@ public final class ReportAdapter implements ReportListener {
             .instrumentId(event.instrumentId())
             .side(Side.get(event.sideRaw()))
             .isMaker(flag(false));
-        appendFill(event.accountId(), event.reportNumber(), description());
+        publishFill(description());
     }
 
-    @Override
-    public void onPrevented(final PreventedMatchDecoder event, final Party party) {
+    private void onPrevented(final PreventedMatchDecoder event, final boolean isMaker) {
+        if (!begin(isMaker ? event.makerAccountId() : event.takerAccountId(),
+            isMaker ? event.makerReportNumber() : event.takerReportNumber())) {
+            return;
+        }
         matchPrevented.wrapAndApplyHeader(frame.begin(MatchPreventedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .orderId(party.orderId())
+            .orderId(isMaker ? event.makerOrderId() : event.takerOrderId())
             .price(event.priceTicks())
-            .prevented(party.preventedLots(event))
-            .remaining(party.remainingLots())
+            .prevented(isMaker ? event.makerPreventedLots() : event.takerPreventedLots())
+            .remaining(isMaker ? event.makerRemainingLots() : event.takerRemainingLots())
             .instrumentId(event.instrumentId())
-            .side(Side.get(party.side().value()))
-            .isMaker(flag(party.isMaker()));
-        publish(party.accountId(), party.reportNumber(), ReportTail.append(frame, beginTail(description(party)), event));
+            .side(side(event.takerSide(), isMaker))
+            .isMaker(flag(isMaker));
+        publish(ReportTail.append(frame, beginTail(description(isMaker)), event));
     }
 
-    @Override
-    public void onAmended(final OrderAmendedDecoder event) {
+    private void onAmended(final OrderAmendedDecoder event) {
+        if (!begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
         orderAmended.wrapAndApplyHeader(frame.begin(OrderAmendedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .orderId(event.orderId())
             .clientOrderId(OrderNumber.decode(event.clientOrderId()))
@@ -201,11 +217,13 @@ public final class ReportAdapter implements ReportListener {
             .instrumentId(event.instrumentId())
             .side(Side.get(event.sideRaw()))
             .keepsPriority(event.keepsPriority());
-        append(event.accountId(), event.reportNumber(), event.clientOrderId());
+        publish(event.clientOrderId());
     }
 
-    @Override
-    public void onTriggered(final OrderTriggeredDecoder event) {
+    private void onTriggered(final OrderTriggeredDecoder event) {
+        if (!begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
         orderTriggered.wrapAndApplyHeader(frame.begin(OrderTriggeredEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .orderId(event.orderId())
             .clientOrderId(OrderNumber.decode(event.clientOrderId()))
@@ -213,36 +231,60 @@ public final class ReportAdapter implements ReportListener {
             .lastPrice(event.lastTradePriceTicks())
             .instrumentId(event.instrumentId())
             .side(Side.get(event.sideRaw()));
-        append(event.accountId(), event.reportNumber(), event.clientOrderId());
+        publish(event.clientOrderId());
     }
 
-    @Override
-    public void onClosed(final ClosedOrder order) {
+    private void onCancelled(final OrderCancelledDecoder event) {
+        if (!begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
         orderClosed.wrapAndApplyHeader(frame.begin(OrderClosedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .orderId(order.orderId())
-            .price(order.priceTicks())
-            .remaining(order.remainingLots())
-            .executed(order.executedLots())
-            .instrumentId(order.instrumentId())
-            .clientOrderId(OrderNumber.decode(order.clientOrderId()))
-            .side(Side.get(order.side().value()))
-            .status(order.status() == io.bourse.schema.OrderStatus.CANCELLED ? OrderStatus.CANCELLED : OrderStatus.EXPIRED)
-            .reason(order.reason().value());
-        append(order.accountId(), order.reportNumber(), order.clientOrderId());
+            .orderId(event.orderId())
+            .clientOrderId(OrderNumber.decode(event.clientOrderId()))
+            .price(event.priceTicks())
+            .remaining(event.remainingLots())
+            .executed(event.executedLots())
+            .instrumentId(event.instrumentId())
+            .side(Side.get(event.sideRaw()))
+            .status(OrderStatus.CANCELLED)
+            .reason(event.reason().value());
+        publish(event.clientOrderId());
     }
 
-    @Override
-    public void onQuoteRejected(final QuoteRejectedDecoder event) {
+    private void onExpired(final OrderExpiredDecoder event) {
+        if (!begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
+        orderClosed.wrapAndApplyHeader(frame.begin(OrderClosedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
+            .orderId(event.orderId())
+            .clientOrderId(OrderNumber.decode(event.clientOrderId()))
+            .price(event.priceTicks())
+            .remaining(event.remainingLots())
+            .executed(event.executedLots())
+            .instrumentId(event.instrumentId())
+            .side(Side.get(event.sideRaw()))
+            .status(OrderStatus.EXPIRED)
+            .reason(event.reason().value());
+        publish(event.clientOrderId());
+    }
+
+    private void onQuoteRejected(final QuoteRejectedDecoder event) {
+        if (!begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
         quoteRejected.wrapAndApplyHeader(frame.begin(QuoteRejectedEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .quoteSetId(event.quoteSetId())
             .instrumentId(event.instrumentId())
             .code(event.reasonRaw())
             .side(Side.get(event.sideRaw()));
-        publish(event.accountId(), event.reportNumber(), beginTail(OrderDescriptions.NONE));
+        publish(beginTail(OrderDescriptions.NONE));
     }
 
-    @Override
-    public void onRequestDone(final CommandResultDecoder event) {
+    private void onResult(final CommandResultDecoder event) {
+        // A repeated request has no number, and the opening of a session repeats the account's last one.
+        if (event.commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID || !begin(event.accountId(), event.reportNumber())) {
+            return;
+        }
         requestDone.wrapAndApplyHeader(frame.begin(RequestDoneEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .request(event.correlationId())
             .orderId(event.orderStatus() == io.bourse.schema.OrderStatus.NULL_VAL ? 0 : event.subjectId())
@@ -257,7 +299,52 @@ public final class ReportAdapter implements ReportListener {
             .count(event.count())
             .code(event.resultCodeRaw())
             .status(OrderStatus.get(event.orderStatusRaw()));
-        append(event.accountId(), event.reportNumber(), event.clientOrderId());
+        publish(event.clientOrderId());
+    }
+
+    /** Selects the next report, and returns whether it is wanted. */
+    private boolean begin(final long ofAccountId, final long reportNumber) {
+        accountId = ofAccountId;
+        number = reportNumber;
+        return number != Report.UNNUMBERED && listener.wants(accountId, number);
+    }
+
+    private void publish(final Packed4Decoder clientOrderId) {
+        publish(ReportTail.append(frame, beginTail(description()), clientOrderId));
+    }
+
+    private void publishFill(final int description) {
+        if (description == OrderDescriptions.NONE) {
+            fill.clientOrderId(0).quoteSetId(0).triggersProtection(flag(false));
+        } else {
+            final OrderDescriptionDecoder order = descriptions.read(eventBuffer, description);
+            fill.clientOrderId(OrderNumber.decode(order.clientOrderId())).quoteSetId(order.quoteSetId())
+                .triggersProtection(order.triggersProtection());
+        }
+        publish(beginTail(description));
+    }
+
+    private void publish(final int tailLength) {
+        frame.buffer().putLong(NUMBER, number, ByteOrder.LITTLE_ENDIAN);
+        frame.buffer().putLong(TIME, EventFrame.timestampNs(eventBuffer, eventOffset), ByteOrder.LITTLE_ENDIAN);
+        listener.onReport(accountId, number, frame, tailLength);
+    }
+
+    private int beginTail(final int description) {
+        return ReportTail.write(frame, EventFrame.eventSequence(eventBuffer, eventOffset), eventBuffer, description);
+    }
+
+    private int description() {
+        return OrderDescriptions.first(eventBuffer, eventOffset);
+    }
+
+    private int description(final boolean isMaker) {
+        final int ofMaker = description();
+        return isMaker || ofMaker == OrderDescriptions.NONE ? ofMaker : OrderDescriptions.end(eventBuffer, ofMaker);
+    }
+
+    private static Side side(final io.bourse.schema.Side takerSide, final boolean isMaker) {
+        return (takerSide == io.bourse.schema.Side.BUY) != isMaker ? Side.BUY : Side.SELL;
     }
 
     private static short flag(final boolean is) {
