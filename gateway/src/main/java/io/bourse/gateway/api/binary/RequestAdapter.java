@@ -32,11 +32,15 @@ import io.bourse.trading.UnsubscribeDecoder;
 import io.bourse.wire.Withdrawals;
 import org.agrona.DirectBuffer;
 
+import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 
 /** Decodes the messages that {@link FrameDecoder} has checked. One instance per event loop, for all of its connections. */
 final class RequestAdapter {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
+    /** Every request begins with its number and the send time. */
+    private static final int REQUEST = BLOCK + NewOrderDecoder.requestEncodingOffset();
+    private static final int SEND_TIME = BLOCK + NewOrderDecoder.sendTimeNsEncodingOffset();
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LogonDecoder logon = new LogonDecoder();
@@ -51,6 +55,7 @@ final class RequestAdapter {
     private final Withdrawals withdrawals = new Withdrawals();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
     private final ResetProtectionDecoder resetProtection = new ResetProtectionDecoder();
+    private final ChangeMarginDecoder changeMargin = new ChangeMarginDecoder();
     private final OpenOrdersRequestDecoder openOrders = new OpenOrdersRequestDecoder();
     private final BalancesRequestDecoder balances = new BalancesRequestDecoder();
     private final InstrumentsRequestDecoder instruments = new InstrumentsRequestDecoder();
@@ -73,82 +78,11 @@ final class RequestAdapter {
         } else if (header.templateId() == LogoutDecoder.TEMPLATE_ID) {
             session.logout(SessionCode.LOGGED_OUT);
         } else if (session.takesRequests()) {
-            onRequest(session, message, header.blockLength(), header.version());
+            onQueryOrRequest(session, message);
         }
     }
 
-    private void onRequest(final BinarySession session, final DirectBuffer message, final int blockLength, final int version) {
-        final RequestGate gate = session.gate();
-        final boolean isWithdrawal = withdrawals.includesBinary(message, 0);
-        switch (header.templateId()) {
-            case NewOrderDecoder.TEMPLATE_ID -> {
-                newOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(newOrder.request(), newOrder.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(newOrder.request(), commands.newOrder(session, newOrder));
-                }
-            }
-            case CancelOrderDecoder.TEMPLATE_ID -> {
-                cancelOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(cancelOrder.request(), cancelOrder.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(cancelOrder.request(), commands.cancelOrder(session, cancelOrder));
-                }
-            }
-            case AmendOrderDecoder.TEMPLATE_ID -> {
-                amendOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(amendOrder.request(), amendOrder.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(amendOrder.request(), commands.amendOrder(session, amendOrder));
-                }
-            }
-            case ReplaceOrderDecoder.TEMPLATE_ID -> {
-                replaceOrder.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(replaceOrder.request(), replaceOrder.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(replaceOrder.request(), commands.replaceOrder(session, replaceOrder));
-                }
-            }
-            case NewOrderListDecoder.TEMPLATE_ID -> {
-                newList.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(newList.request(), newList.sendTimeNs(), isWithdrawal, newList.orders().count())) {
-                    gate.onRequested(newList.request(), commands.newOrderList(session, newList.sbeRewind()));
-                }
-            }
-            case CancelOrderListDecoder.TEMPLATE_ID -> {
-                cancelList.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(cancelList.request(), cancelList.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(cancelList.request(), commands.cancelOrderList(session, cancelList));
-                }
-            }
-            case MassCancelDecoder.TEMPLATE_ID -> {
-                massCancel.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(massCancel.request(), massCancel.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(massCancel.request(), commands.massCancel(session, massCancel));
-                }
-            }
-            case MassQuoteDecoder.TEMPLATE_ID -> {
-                massQuote.wrap(message, BLOCK, blockLength, version);
-                final int count = massQuote.quotes().count();
-                if (gate.mayRequest(massQuote.request(), massQuote.sendTimeNs(), isWithdrawal, count)) {
-                    gate.onRequested(massQuote.request(), commands.massQuote(session, massQuote.sbeRewind()));
-                }
-            }
-            case ResetProtectionDecoder.TEMPLATE_ID -> {
-                resetProtection.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(resetProtection.request(), resetProtection.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(resetProtection.request(), commands.resetProtection(session, resetProtection));
-                }
-            }
-            case CancelAllOrdersDecoder.TEMPLATE_ID -> {
-                cancelAll.wrap(message, BLOCK, blockLength, version);
-                if (gate.mayRequest(cancelAll.request(), cancelAll.sendTimeNs(), isWithdrawal)) {
-                    gate.onRequested(cancelAll.request(), commands.cancelAllOrders(session, cancelAll));
-                }
-            }
-            case ChangeMarginDecoder.TEMPLATE_ID -> changeMargin(session, new ChangeMarginDecoder().wrap(message, BLOCK,
-                blockLength, version));
-            default -> onQuery(session, message);
-        }
-    }
-
-    private void onQuery(final BinarySession session, final DirectBuffer message) {
+    private void onQueryOrRequest(final BinarySession session, final DirectBuffer message) {
         switch (header.templateId()) {
             case HeartbeatDecoder.TEMPLATE_ID -> {
                 // Every frame counts as a sign of life, so there is nothing else to do.
@@ -169,20 +103,61 @@ final class RequestAdapter {
                 session.queries().retransmit(retransmit.wrapAndApplyHeader(message, 0, header), session.nextReport());
             case SubscribeDecoder.TEMPLATE_ID ->
                 session.queries().subscribe(subscribe.wrapAndApplyHeader(message, 0, header));
-            default -> session.subscriptions().unsubscribe(unsubscribe.wrapAndApplyHeader(message, 0, header).instrumentId());
+            case UnsubscribeDecoder.TEMPLATE_ID ->
+                session.subscriptions().unsubscribe(unsubscribe.wrapAndApplyHeader(message, 0, header).instrumentId());
+            default -> onRequest(session, message);
         }
     }
 
-    private void changeMargin(final BinarySession session, final ChangeMarginDecoder request) {
-        if (!session.gate().mayRequest(request.request(), request.sendTimeNs(), false)) {
+    private void onRequest(final BinarySession session, final DirectBuffer message) {
+        final RequestGate gate = session.gate();
+        final long request = message.getLong(REQUEST, ByteOrder.LITTLE_ENDIAN);
+        final long sendTimeNs = message.getLong(SEND_TIME, ByteOrder.LITTLE_ENDIAN);
+        if (!gate.mayRequest(request, sendTimeNs, withdrawals.includesBinary(message, 0), weight(message))) {
             return;
         }
-        final long waitSeconds = request.actionRaw() == MarginAction.TRANSFER.value() ?
-            transfers.take(session.accountId(), request.value() > 0) : 0;
+        final long waitSeconds = isTransfer(message) ? transfers.take(session.accountId(), changeMargin.value() > 0) : 0;
         if (waitSeconds > 0) {
-            session.gate().refuse(request.request(), SessionCode.THROTTLED, (int) TimeUnit.SECONDS.toMillis(waitSeconds));
+            gate.refuse(request, SessionCode.THROTTLED, (int) TimeUnit.SECONDS.toMillis(waitSeconds));
         } else {
-            session.gate().onRequested(request.request(), commands.changeMargin(session, request));
+            gate.onRequested(request, send(session, message));
         }
+    }
+
+    private int weight(final DirectBuffer message) {
+        return switch (header.templateId()) {
+            case NewOrderListDecoder.TEMPLATE_ID -> newList.wrapAndApplyHeader(message, 0, header).orders().count();
+            case MassQuoteDecoder.TEMPLATE_ID -> massQuote.wrapAndApplyHeader(message, 0, header).quotes().count();
+            default -> 1;
+        };
+    }
+
+    private boolean isTransfer(final DirectBuffer message) {
+        return header.templateId() == ChangeMarginDecoder.TEMPLATE_ID &&
+            changeMargin.wrapAndApplyHeader(message, 0, header).actionRaw() == MarginAction.TRANSFER.value();
+    }
+
+    private boolean send(final BinarySession session, final DirectBuffer message) {
+        return switch (header.templateId()) {
+            case NewOrderDecoder.TEMPLATE_ID -> commands.newOrder(session, newOrder.wrapAndApplyHeader(message, 0, header));
+            case CancelOrderDecoder.TEMPLATE_ID ->
+                commands.cancelOrder(session, cancelOrder.wrapAndApplyHeader(message, 0, header));
+            case AmendOrderDecoder.TEMPLATE_ID -> commands.amendOrder(session, amendOrder.wrapAndApplyHeader(message, 0, header));
+            case ReplaceOrderDecoder.TEMPLATE_ID ->
+                commands.replaceOrder(session, replaceOrder.wrapAndApplyHeader(message, 0, header));
+            case NewOrderListDecoder.TEMPLATE_ID ->
+                commands.newOrderList(session, newList.wrapAndApplyHeader(message, 0, header));
+            case CancelOrderListDecoder.TEMPLATE_ID ->
+                commands.cancelOrderList(session, cancelList.wrapAndApplyHeader(message, 0, header));
+            case MassCancelDecoder.TEMPLATE_ID -> commands.massCancel(session, massCancel.wrapAndApplyHeader(message, 0, header));
+            case CancelAllOrdersDecoder.TEMPLATE_ID ->
+                commands.cancelAllOrders(session, cancelAll.wrapAndApplyHeader(message, 0, header));
+            case MassQuoteDecoder.TEMPLATE_ID -> commands.massQuote(session, massQuote.wrapAndApplyHeader(message, 0, header));
+            case ResetProtectionDecoder.TEMPLATE_ID ->
+                commands.resetProtection(session, resetProtection.wrapAndApplyHeader(message, 0, header));
+            case ChangeMarginDecoder.TEMPLATE_ID ->
+                commands.changeMargin(session, changeMargin.wrapAndApplyHeader(message, 0, header));
+            default -> throw new IllegalStateException("templateId=" + header.templateId());
+        };
     }
 }

@@ -51,12 +51,7 @@ final class RequestGate {
         return queryBudget.take(System.nanoTime()) == 0;
     }
 
-    /** Whether a request is accepted; if not, the client receives the reason. */
-    boolean mayRequest(final long request, final long sendTimeNs, final boolean isCancel) {
-        return mayRequest(request, sendTimeNs, isCancel, 1);
-    }
-
-    /** The same for a request that counts as several. */
+    /** Whether a request, which counts as {@code weight} requests, is accepted; if not, the client receives the reason. */
     boolean mayRequest(final long request, final long sendTimeNs, final boolean isCancel, final int weight) {
         if (!mayTrade || request <= lastRequest) {
             answers.refused(request, sendTimeNs, mayTrade ? SessionCode.NUMBER_TOO_LOW : SessionCode.SCOPE_MISSING, 0);
