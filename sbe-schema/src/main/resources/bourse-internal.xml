@@ -626,9 +626,9 @@
     <field name="timestampMs" id="3" type="int64" description="Time that the client gave the request"/>
   </sbe:message>
 
-  <!-- Commands from id 60 on exist only by the rules of 0.9. They are dropped while a member of 0.8 leads. -->
+  <!-- Commands from id 60 on exist only by the rules of 0.9. -->
 
-  <sbe:message name="DeclareExchangeKind" id="60" description="Operator only. The first declaration holds forever. Commands from id 60 on are dropped, like any unknown message, while a member of 0.8 leads">
+  <sbe:message name="DeclareExchangeKind" id="60" description="Operator only. The first declaration holds forever">
     <field name="header" id="1" type="commandHeader"/>
     <field name="kind" id="2" type="ExchangeKind" description="DEMO or REAL"/>
   </sbe:message>
@@ -682,7 +682,7 @@
     <field name="newClientOrderId" id="6" type="packed4"/>
   </sbe:message>
 
-  <!-- Messages from id 70 on exist only by the rules of 0.10. Commands among them are dropped while an older member leads. -->
+  <!-- Messages from id 70 on exist only by the rules of 0.10. -->
 
   <sbe:message name="WithDeadline" id="70" description="Followed by a command or a WithNonce with the same header, which is executed only until the deadline">
     <field name="header" id="1" type="commandHeader"/>
@@ -721,18 +721,18 @@
   <sbe:message name="QueryStateHash" id="34" description="Operator only. Returns a hash of the engine state">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="QueryExchangeKind" id="35" description="It gets no response while a member of 0.8 leads">
+  <sbe:message name="QueryExchangeKind" id="35">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="QueryAccounts" id="36" description="Reads rows of users or custody, for a gateway or an admin-N. It gets no response while a member of 0.8 leads">
+  <sbe:message name="QueryAccounts" id="36" description="Reads rows of users or custody, for a gateway or an admin-N">
     <field name="header" id="1" type="commandHeader"/>
     <data name="find" id="2" type="bytes"/>
   </sbe:message>
-  <sbe:message name="QueryLimit" id="37" description="It gets no response while a member of 0.8 leads">
+  <sbe:message name="QueryLimit" id="37">
     <field name="header" id="1" type="commandHeader"/>
     <field name="which" id="2" type="Limit" description="As in SetLimit"/>
   </sbe:message>
-  <sbe:message name="QueryPriceCheck" id="38" description="Whether the price band rejects a limit. It gets no response while a member of 0.8 leads">
+  <sbe:message name="QueryPriceCheck" id="38" description="Whether the price band rejects a limit">
     <field name="header" id="1" type="commandHeader"/>
     <field name="priceTicks" id="2" type="int64"/>
     <field name="instrumentId" id="3" type="int32"/>
@@ -1448,7 +1448,7 @@
       <field name="quantile" id="24" type="uint8"/>
     </group>
   </sbe:message>
-  <sbe:message name="PositionCourses" id="141" description="Follows each PositionsReply since release 0.11, with an entry for each position that has lots">
+  <sbe:message name="PositionCourses" id="141" description="Follows each PositionsReply, with an entry for each position that has lots">
     <group name="courses" id="1" dimensionType="groupSizeEncoding">
       <field name="filledNs" id="2" type="int64" description="The time of the last fill"/>
       <field name="breakEvenValue" id="3" type="int64" description="The cost, plus the fees and less the realised profit since the position was opened"/>
@@ -1466,7 +1466,7 @@
       <field name="timeNs" id="8" type="int64"/>
     </group>
   </sbe:message>
-  <sbe:message name="PerpetualControls" id="92" description="Follows each PerpetualReply under the rules of 0.11 and later. What does not apply is 0">
+  <sbe:message name="PerpetualControls" id="92" description="Follows each PerpetualReply. What does not apply is 0">
     <field name="safeguards" id="1" type="perpetualSafeguards"/>
     <field name="announcedTerms" id="2" type="perpetualTerms"/>
     <field name="announcedSafeguards" id="3" type="perpetualSafeguards"/>
