@@ -35,7 +35,7 @@ public final class Json {
         final ClassIntrospector introspector = MAPPER.serializationConfig().classIntrospectorInstance();
         final JavaType javaType = MAPPER.constructType(type);
         return introspector.introspectForSerialization(javaType, introspector.introspectClassAnnotations(javaType))
-            .findProperties();
+            .findProperties().stream().filter(BeanPropertyDefinition::couldSerialize).toList();
     }
 
     /** The fields of a map, a record or a tree as another type; fails for a field that the type lacks. */
