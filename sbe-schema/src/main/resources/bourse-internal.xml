@@ -592,9 +592,9 @@
     <field name="quoteSetId" id="3" type="int32" description="Set up by ResetProtection"/>
     <group name="quotes" id="4" dimensionType="groupSizeEncoding" description="It has 1 to 15 entries">
       <field name="bidPriceTicks" id="1" type="int64"/>
-      <field name="bidQuantityLots" id="2" type="int64" description="Open quantity; 0: the side is withdrawn"/>
+      <field name="bidQuantityLots" id="2" type="int64" description="Open quantity; 0: the side is cancelled"/>
       <field name="askPriceTicks" id="3" type="int64"/>
-      <field name="askQuantityLots" id="4" type="int64" description="Open quantity; 0: the side is withdrawn"/>
+      <field name="askQuantityLots" id="4" type="int64" description="Open quantity; 0: the side is cancelled"/>
       <field name="instrumentId" id="5" type="int32"/>
     </group>
   </sbe:message>

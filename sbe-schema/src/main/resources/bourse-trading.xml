@@ -382,9 +382,9 @@
     <field name="deadlineNs" id="6" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
     <group name="quotes" id="4" dimensionType="groupSizeEncoding" description="It has 1 to 15 entries">
       <field name="bidPrice" id="1" type="int64"/>
-      <field name="bidQuantity" id="2" type="int64" description="Open quantity; 0: the side is withdrawn"/>
+      <field name="bidQuantity" id="2" type="int64" description="Open quantity; 0: the side is cancelled"/>
       <field name="askPrice" id="3" type="int64"/>
-      <field name="askQuantity" id="4" type="int64" description="Open quantity; 0: the side is withdrawn"/>
+      <field name="askQuantity" id="4" type="int64" description="Open quantity; 0: the side is cancelled"/>
       <field name="instrumentId" id="5" type="int32"/>
     </group>
   </sbe:message>

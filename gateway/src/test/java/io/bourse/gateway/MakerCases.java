@@ -39,7 +39,7 @@ import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A market maker can withdraw its quotes and sees its fills, also beside a bad quote, a rate limit or a large response. */
+/** A market maker can cancel its quotes and sees its fills, also beside a bad quote, a rate limit or a large response. */
 @Timeout(120)
 abstract class MakerCases {
     private static final String PROTECTION = "117=limits 20001=1000 296=1 302=1 304=1 295=1 299=1";
@@ -103,7 +103,7 @@ abstract class MakerCases {
     }
 
     @Test
-    void shouldWithdrawBinaryQuotesBeyondTheLimitOfRequests() throws Exception {
+    void shouldCancelBinaryQuotesBeyondTheLimitOfRequests() throws Exception {
         final Gateway strict =
             exchange.gateway(4, "--binary-port", "0", "--binary-requests-per-second", "" + REQUESTS_PER_SECOND);
         try (BinaryClient maker = new BinaryClient(strict.binaryPort()).logOn(user, 1, 0)) {
@@ -120,7 +120,7 @@ abstract class MakerCases {
 
             assertFields("code=" + SessionCode.THROTTLED.value(), maker.await("RequestRefused"));
             assertFields("request=5 code=0", maker.await(each -> each.fields().containsKey("request") &&
-                each.number("request") == 5, "the response to the withdrawal"));
+                each.number("request") == 5, "the response to the cancel"));
             assertEquals(List.of(), openPrices());
         }
     }

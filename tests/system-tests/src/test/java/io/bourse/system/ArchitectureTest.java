@@ -25,7 +25,7 @@ import io.bourse.gateway.transport.limits.LoginDelays;
 import io.bourse.gateway.transport.limits.Workers;
 import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.persistence.query.History;
-import io.bourse.wire.Withdrawals;
+import io.bourse.wire.Cancels;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -159,7 +159,7 @@ final class ArchitectureTest {
     void shouldLetTheClientOfMarketMakersNeedOnlyAgronaAndTheCodecs() {
         check(classes().that().resideInAnyPackage("io.bourse.client.trading..", "io.bourse.client.examples..").should()
             .onlyDependOnClassesThat(resideInAnyPackage("io.bourse.client.trading..", "io.bourse.client.examples..", TRADING,
-                "org.agrona..", "java..", "javax.crypto..", "javax.net.ssl..").or(equivalentTo(Withdrawals.class))));
+                "org.agrona..", "java..", "javax.crypto..", "javax.net.ssl..").or(equivalentTo(Cancels.class))));
     }
 
     @Test

@@ -20,7 +20,7 @@ import io.bourse.trading.ReplaceOrderEncoder;
 import io.bourse.trading.ResetProtectionEncoder;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
-import io.bourse.wire.Withdrawals;
+import io.bourse.wire.Cancels;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -71,7 +71,7 @@ public final class TradingClient implements AutoCloseable {
     public static final int DEADLINE_EXCEEDED = 75;
     /** Maximum number of unanswered requests, apart from the {@link #WITHDRAWAL_RESERVE}. */
     public static final int UNANSWERED_MAX = 1_024;
-    /** Further requests that may be unanswered if they only withdraw orders, so that a client can always cancel. */
+    /** Further requests that may be unanswered if they are cancels, so that a client can always remove its orders. */
     public static final int WITHDRAWAL_RESERVE = 16;
     /** Maximum number of quotes in a mass quote. */
     public static final int QUOTES_MAX = 15;
@@ -88,7 +88,7 @@ public final class TradingClient implements AutoCloseable {
         GroupSizeEncodingDecoder.ENCODED_LENGTH + BATCH_MAX * NewOrderBatchEncoder.OrdersEncoder.sbeBlockLength();
     /** Room for the maximum number of unanswered orders, in bytes. */
     private static final int UNANSWERED_LENGTH_MAX = UNANSWERED_MAX * (BLOCK + NewOrderEncoder.BLOCK_LENGTH);
-    /** Room for the reserve, in bytes. A full mass quote is the longest withdrawal. */
+    /** Room for the reserve, in bytes. A full mass quote is the longest cancel. */
     private static final int RESERVE_LENGTH = WITHDRAWAL_RESERVE * 640;
     /** Room for all unanswered requests and some other messages, in bytes. */
     private static final int SEND_CAPACITY = UNANSWERED_LENGTH_MAX + RESERVE_LENGTH + 64 * 128;
@@ -120,7 +120,7 @@ public final class TradingClient implements AutoCloseable {
     private final CancelOrderBatchEncoder cancelOrderBatch = new CancelOrderBatchEncoder();
     private final AmendOrderBatchEncoder amendOrderBatch = new AmendOrderBatchEncoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
-    private final Withdrawals withdrawals = new Withdrawals();
+    private final Cancels cancels = new Cancels();
     private final FrameChannel channel = new FrameChannel(SEND_CAPACITY);
     private final TradingSession session;
     private final GatewayConnection connection;
@@ -193,7 +193,7 @@ public final class TradingClient implements AutoCloseable {
      *     .instrumentId(1).bidPrice(15020).bidQuantity(10).askPrice(15030).askQuantity(10);
      * }</pre>
      *
-     * <p>The quote set must have been set up with {@link #resetProtection}. A quantity of 0 withdraws a side.
+     * <p>The quote set must have been set up with {@link #resetProtection}. A quantity of 0 cancels a side.
      */
     public MassQuoteEncoder massQuote() {
         prepare(MassQuoteEncoder.BLOCK_LENGTH, MassQuoteEncoder.deadlineNsEncodingOffset(),
@@ -286,8 +286,8 @@ public final class TradingClient implements AutoCloseable {
             setLength(group.offset() - BLOCK + group.encodedLength() + group.numInGroup() * group.blockLength());
         }
         final long nowNs = clock.nanoTime();
-        final boolean isWithdrawal = withdrawals.includesBinary(requestFrame, HEADER);
-        if (requestTimeoutNs > 0 && deadlineNs() == 0 && !isWithdrawal) {
+        final boolean isCancel = cancels.includesBinary(requestFrame, HEADER);
+        if (requestTimeoutNs > 0 && deadlineNs() == 0 && !isCancel) {
             requestFrame.putLong(deadlineOffset, nowNs + requestTimeoutNs, ByteOrder.LITTLE_ENDIAN);
         }
         if (!isLoggedOn()) {
@@ -296,7 +296,7 @@ public final class TradingClient implements AutoCloseable {
         final long request = session.nextRequest();
         requestFrame.putLong(REQUEST_NUMBER, request, ByteOrder.LITTLE_ENDIAN);
         requestFrame.putLong(SEND_TIME, nowNs, ByteOrder.LITTLE_ENDIAN);
-        if (!session.send(requestFrame, requestLength, isWithdrawal)) {
+        if (!session.send(requestFrame, requestLength, isCancel)) {
             return BACK_PRESSURED;
         }
         requestLength = 0;

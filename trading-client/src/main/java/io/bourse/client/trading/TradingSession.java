@@ -51,10 +51,10 @@ final class TradingSession {
     }
 
     /** Sends the request or batch with the number {@link #nextRequest}. Returns false if there is no room for it. */
-    boolean send(final DirectBuffer frame, final int length, final boolean isWithdrawal) {
+    boolean send(final DirectBuffer frame, final int length, final boolean isCancel) {
         final int batchCount = batch.wrap(frame);
         final boolean hasRoom = batchCount == 0 ?
-            unanswered.hasRoom(1, length, isWithdrawal) : unanswered.hasRoom(batchCount, batch.frameLength(), isWithdrawal);
+            unanswered.hasRoom(1, length, isCancel) : unanswered.hasRoom(batchCount, batch.frameLength(), isCancel);
         if (!hasRoom || !channel.send(frame, 0, length)) {
             return false;
         }

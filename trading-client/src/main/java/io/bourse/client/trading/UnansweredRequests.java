@@ -27,7 +27,7 @@ final class UnansweredRequests {
     /**
      * @param countMax      maximum number of requests
      * @param lengthMax     maximum length of all frames together, in bytes
-     * @param reserveCount  further requests that only withdraw orders
+     * @param reserveCount  further requests that only cancel orders
      * @param reserveLength their length in bytes
      */
     UnansweredRequests(final int countMax, final int lengthMax, final int reserveCount, final int reserveLength) {
@@ -42,9 +42,9 @@ final class UnansweredRequests {
     }
 
     /** Whether so many requests of this length can be added. */
-    boolean hasRoom(final int requestCount, final int length, final boolean isWithdrawal) {
-        return count + requestCount <= (isWithdrawal ? capacity : countMax) &&
-            end - begin() + requestCount * length <= (isWithdrawal ? bytes.length / 2 : lengthMax);
+    boolean hasRoom(final int requestCount, final int length, final boolean isCancel) {
+        return count + requestCount <= (isCancel ? capacity : countMax) &&
+            end - begin() + requestCount * length <= (isCancel ? bytes.length / 2 : lengthMax);
     }
 
     int count() {

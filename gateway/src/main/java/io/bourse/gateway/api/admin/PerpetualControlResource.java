@@ -58,7 +58,7 @@ public final class PerpetualControlResource {
             Route.post(PATH + "/reduce-only", OPERATE, one(Done.class, this::restrict), Field.flag("is_reduce_only")),
             Route.post(PATH + "/delisting", OPERATE, one(Done.class, this::scheduleDelisting), Field.integer("effective_time"),
                 Field.decimal("settlement_price")),
-            Route.delete(PATH + "/delisting", OPERATE, one(Done.class, this::withdrawDelisting)),
+            Route.delete(PATH + "/delisting", OPERATE, one(Done.class, this::cancelDelisting)),
             Route.post(PATH + "/share-deficit", OPERATE, one(Done.class, this::shareDeficit)),
             Route.post(PATH + "/position-limit", OPERATE, one(Done.class, this::limit), customer,
                 Field.decimal("notional_limit")),
@@ -94,7 +94,7 @@ public final class PerpetualControlResource {
         return new Done("Scheduled Delisting");
     }
 
-    private Done withdrawDelisting(final HttpCall call) {
+    private Done cancelDelisting(final HttpCall call) {
         final Instrument market = market(call);
         consents.delistPerpetual(call);
         await(market, futures.requests().scheduleDelisting(market.instrumentId(), 0, 0), "The market is delisted.");

@@ -18,7 +18,7 @@ import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.ServerCode;
-import io.bourse.wire.Withdrawals;
+import io.bourse.wire.Cancels;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -272,7 +272,7 @@ public final class CompatibleApi {
             return Work.ACCOUNT;
         }
         final String[] methodAndPath = name.split(" ");
-        return Withdrawals.includesHttp(methodAndPath[0], methodAndPath[1], new byte[0]) ? Work.CANCEL : Work.ORDER;
+        return Cancels.includesHttp(methodAndPath[0], methodAndPath[1], new byte[0]) ? Work.CANCEL : Work.ORDER;
     }
 
     private static HttpAnswer failed(

@@ -29,7 +29,7 @@ import io.bourse.trading.RetransmitRequestDecoder;
 import io.bourse.trading.SessionCode;
 import io.bourse.trading.SubscribeDecoder;
 import io.bourse.trading.UnsubscribeDecoder;
-import io.bourse.wire.Withdrawals;
+import io.bourse.wire.Cancels;
 import org.agrona.DirectBuffer;
 
 import java.nio.ByteOrder;
@@ -52,7 +52,7 @@ final class RequestAdapter {
     private final CancelOrderListDecoder cancelList = new CancelOrderListDecoder();
     private final MassCancelDecoder massCancel = new MassCancelDecoder();
     private final CancelAllOrdersDecoder cancelAll = new CancelAllOrdersDecoder();
-    private final Withdrawals withdrawals = new Withdrawals();
+    private final Cancels cancels = new Cancels();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
     private final ResetProtectionDecoder resetProtection = new ResetProtectionDecoder();
     private final ChangeMarginDecoder changeMargin = new ChangeMarginDecoder();
@@ -113,7 +113,7 @@ final class RequestAdapter {
         final RequestGate gate = session.gate();
         final long request = message.getLong(REQUEST, ByteOrder.LITTLE_ENDIAN);
         final long sendTimeNs = message.getLong(SEND_TIME, ByteOrder.LITTLE_ENDIAN);
-        if (!gate.mayRequest(request, sendTimeNs, withdrawals.includesBinary(message, 0), weight(message))) {
+        if (!gate.mayRequest(request, sendTimeNs, cancels.includesBinary(message, 0), weight(message))) {
             return;
         }
         final long waitSeconds = isTransfer(message) ? transfers.take(session.accountId(), changeMargin.value() > 0) : 0;

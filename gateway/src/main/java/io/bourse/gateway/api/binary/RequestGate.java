@@ -42,7 +42,7 @@ final class RequestGate {
         answeredRequest = lastRequest;
         final long nowNs = System.nanoTime();
         budget = new RequestBudget(requestsPerSecond, nowNs);
-        cancelBudget = new RequestBudget(RequestBudget.WITHDRAWAL_FACTOR * requestsPerSecond, nowNs);
+        cancelBudget = new RequestBudget(RequestBudget.CANCEL_FACTOR * requestsPerSecond, nowNs);
         queryBudget = new RequestBudget(QUERIES_PER_SECOND, nowNs);
     }
 

@@ -23,14 +23,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Passes the received messages to QuickFIX/J, as fast as the budget of the connection and its waiting requests allow. A
- * withdrawal must not overtake the orders that it is meant to cancel, so the messages before it pass on credit.
+ * cancel must not overtake the orders that it is meant to cancel, so the messages before it pass on credit.
  */
 final class Inbox {
     private static final String MESSAGE_BEGIN = "8=" + FixSession.BEGIN_STRING + '\u0001';
 
     /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but answers cannot. */
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
-    /** How far a client may be ahead of its budget while a withdrawal waits. */
+    /** How far a client may be ahead of its budget while a cancel waits. */
     private static final long CREDIT_NS = TimeUnit.SECONDS.toNanos(10);
     /** Credit must leave room for other accounts in the gateway's queue of unsent requests. */
     private static final double CREDIT_RING_USAGE_MAX = 0.25;
@@ -45,7 +45,7 @@ final class Inbox {
     private final Backlog received;
     private final ClusterRequests cluster;
     private final RequestBudget budget;
-    private final RequestBudget withdrawalBudget;
+    private final RequestBudget cancelBudget;
     private final Requests requests;
     private final StoredProgress progress;
 
@@ -66,7 +66,7 @@ final class Inbox {
         this.received = received;
         cluster = server.cluster();
         budget = new RequestBudget(server.requestsPerSecond(), System.nanoTime());
-        withdrawalBudget = new RequestBudget(RequestBudget.WITHDRAWAL_FACTOR * server.requestsPerSecond(), System.nanoTime());
+        cancelBudget = new RequestBudget(RequestBudget.CANCEL_FACTOR * server.requestsPerSecond(), System.nanoTime());
         this.requests = requests;
         this.progress = progress;
     }
@@ -95,7 +95,7 @@ final class Inbox {
         isHandling = true;
         long waitNs = waitNs();
         while (waitNs <= 0) {
-            final RequestBudget charged = received.isWithdrawalNext() ? withdrawalBudget : budget;
+            final RequestBudget charged = received.isCancelNext() ? cancelBudget : budget;
             progress.onMessage(session.isLoggedOn());
             weight = 1;
             receive(received.remove());
@@ -118,15 +118,15 @@ final class Inbox {
         if (received.isEmpty() || owner.isClosed()) {
             return UNTIL_WOKEN;
         }
-        final long usualNs = (received.isWithdrawalNext() ? withdrawalBudget : budget).waitNs(System.nanoTime());
+        final long usualNs = (received.isCancelNext() ? cancelBudget : budget).waitNs(System.nanoTime());
         final boolean hasRoom = owner.isEnding() || requests.hasRoom();
         if (hasRoom && usualNs <= 0) {
             return 0;
         }
-        if (!received.hasWithdrawal() || !requests.hasRoomForWithdrawal()) {
+        if (!received.hasCancel() || !requests.hasRoomForCancel()) {
             return hasRoom ? usualNs : UNTIL_WOKEN;
         }
-        if (received.isWithdrawalNext() && usualNs > 0) {
+        if (received.isCancelNext() && usualNs > 0) {
             return usualNs;
         }
         return cluster.ringUsage() > CREDIT_RING_USAGE_MAX ? RECHECK_NS : usualNs - CREDIT_NS;

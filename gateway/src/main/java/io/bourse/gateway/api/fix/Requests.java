@@ -56,8 +56,8 @@ final class Requests {
 
     /** Maximum number of unanswered requests; at the limit no more are read. */
     private static final int UNANSWERED_MAX = 1_000;
-    /** The same while a withdrawal waits. During a recovery, no request is answered before the missed reports are sent. */
-    private static final int UNANSWERED_MAX_FOR_WITHDRAWAL = 20_000;
+    /** The same while a cancel waits. During a recovery, no request is answered before the missed reports are sent. */
+    private static final int UNANSWERED_MAX_FOR_CANCEL = 20_000;
 
     /**
      * An unanswered request.
@@ -66,7 +66,7 @@ final class Requests {
      * @param orderId    order that it concerns; 0 for none
      * @param refusal    error that was found here; null if the engine decides
      * @param deadlineNs see {@link Deadlines#of}
-     * @param badSides   of a MassQuote, which were rejected here and are withdrawn
+     * @param badSides   of a MassQuote, which were rejected here and are cancelled
      */
     record Request(
         long number, Message message, long orderId, RequestError refusal, long deadlineNs, List<RejectedSide> badSides) {
@@ -113,9 +113,9 @@ final class Requests {
         return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX && slowAnswers.hasRoom();
     }
 
-    /** The same for a withdrawal, and for the messages that it waits behind. */
-    boolean hasRoomForWithdrawal() {
-        return waiting.isEmpty() && !isSearching && unanswered.size() + slowAnswers.count() < UNANSWERED_MAX_FOR_WITHDRAWAL;
+    /** The same for a cancel, and for the messages that it waits behind. */
+    boolean hasRoomForCancel() {
+        return waiting.isEmpty() && !isSearching && unanswered.size() + slowAnswers.count() < UNANSWERED_MAX_FOR_CANCEL;
     }
 
     /** Whether every message that was added has its response. */
@@ -379,7 +379,7 @@ final class Requests {
         }
     }
 
-    /** Withdraws the quotes of this session, with as few requests as can hold them. */
+    /** Cancels the quotes of this session, with as few requests as can hold them. */
     private void cancelQuotes(final Message message) throws FieldNotFound {
         final Set<Integer> wanted = fields.quotedInstruments(message);
         search(message, orders.findQuotes(session.sessionId(), wanted.size() == 1 ? wanted.iterator().next() : 0), open -> {

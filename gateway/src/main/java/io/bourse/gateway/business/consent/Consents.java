@@ -61,7 +61,7 @@ public final class Consents {
         controls.require(call, SECOND_OPERATOR_OR_DELAY);
     }
 
-    /** Also covers the withdrawal of a scheduled delisting. */
+    /** Also covers the cancellation of a scheduled delisting. */
     public void delistPerpetual(final UserRequest call) {
         controls.require(call, SECOND_OPERATOR);
     }

@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The quotes of a request in a text protocol, in ticks and lots. A side that cannot be converted is withdrawn, as the engine does
+ * The quotes of a request in a text protocol, in ticks and lots. A side that cannot be converted is cancelled, as the engine does
  * with one that fails a check: its maker no longer wants the old price, and the other sides must not stay at theirs. A side
  * that lacks a field makes the whole request malformed.
  */
 public final class QuoteForm {
     private static final Pattern ZERO = Pattern.compile("0+(\\.0+)?");
 
-    /** The decimal numbers of a side. Without both, the side is withdrawn. */
+    /** The decimal numbers of a side. Without both, the side is cancelled. */
     public record Texts(Optional<String> price, Optional<String> quantity) {
-        private boolean withdraws() {
+        private boolean cancels() {
             return quantity.map(text -> ZERO.matcher(text).matches()).orElse(price.isEmpty());
         }
     }
@@ -33,7 +33,7 @@ public final class QuoteForm {
     }
 
     private record Units(long priceTicks, long lots) {
-        private static final Units WITHDRAWN = new Units(0, 0);
+        private static final Units CANCELLED = new Units(0, 0);
     }
 
     private final List<Quote> quotes = new ArrayList<>();
@@ -54,8 +54,8 @@ public final class QuoteForm {
     }
 
     private Units side(final Instrument instrument, final Side side, final Texts texts) {
-        if (texts.withdraws()) {
-            return Units.WITHDRAWN;
+        if (texts.cancels()) {
+            return Units.CANCELLED;
         }
         final String quantity = required(texts.quantity, "quantity");
         final String price = required(texts.price, "price");
@@ -63,7 +63,7 @@ public final class QuoteForm {
             return units(instrument, price, quantity);
         } catch (final RequestError reason) {
             rejectedSides.add(new RejectedSide(instrument, side, reason));
-            return Units.WITHDRAWN;
+            return Units.CANCELLED;
         }
     }
 

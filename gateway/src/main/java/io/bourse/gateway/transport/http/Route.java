@@ -3,7 +3,7 @@ package io.bourse.gateway.transport.http;
 import io.bourse.gateway.transport.identity.Access;
 import io.bourse.gateway.transport.limits.Work;
 import io.bourse.gateway.transport.request.Field;
-import io.bourse.wire.Withdrawals;
+import io.bourse.wire.Cancels;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +91,7 @@ public record Route(
     Work work(final byte[] requestBody) {
         return switch (access) {
             case PUBLIC -> path.endsWith("/ready") ? Work.PROBE : Work.PUBLIC;
-            case TRADE -> Withdrawals.includesHttp(method, path, requestBody) ? Work.CANCEL : Work.ORDER;
+            case TRADE -> Cancels.includesHttp(method, path, requestBody) ? Work.CANCEL : Work.ORDER;
             case READ, WITHDRAW, LOGIN -> Work.ACCOUNT;
             case INSPECT, CUSTODY, VERIFY, OPERATE, INDEX -> Work.OPERATOR;
         };

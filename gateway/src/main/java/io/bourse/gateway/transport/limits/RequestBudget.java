@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Limits the rate of requests per second. Bursts of as many requests are allowed. Used by one thread. */
 public final class RequestBudget {
-    /** Withdrawals reduce risk, so they have a budget of their own, which is this many times as large. */
-    public static final int WITHDRAWAL_FACTOR = 2;
+    /** Cancels reduce risk, so they have a budget of their own, which is this many times as large. */
+    public static final int CANCEL_FACTOR = 2;
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 

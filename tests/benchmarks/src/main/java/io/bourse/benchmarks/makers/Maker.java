@@ -110,9 +110,9 @@ final class Maker {
                 results.accept(Step.BINARY_LOGON, msSince(binaryBeginNs));
                 // The gateway may still be reading the open orders for the user stream.
                 binary.awaitTime(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
-                for (final Step step : Stream.of(Step.values()).filter(Step::isWithdrawal).toList()) {
+                for (final Step step : Stream.of(Step.values()).filter(Step::isCancel).toList()) {
                     final long orderId = quote(fix);
-                    results.accept(step, timeMs(() -> withdraw(step, orderId, fix, binary)));
+                    results.accept(step, timeMs(() -> cancel(step, orderId, fix, binary)));
                 }
             }
             fix.confirm();
@@ -144,7 +144,7 @@ final class Maker {
     }
 
     /** Each way ends when the FIX session has the report of the cancel, so that all ways are proven to have an effect. */
-    private void withdraw(final Step step, final long orderId, final FixLine fix, final BinaryLine binary) throws IOException {
+    private void cancel(final Step step, final long orderId, final FixLine fix, final BinaryLine binary) throws IOException {
         final String symbol = quoted.instrument().symbol();
         final int instrumentId = quoted.instrument().instrumentId();
         final String id = nextId();

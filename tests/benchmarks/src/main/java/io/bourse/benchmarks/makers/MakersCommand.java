@@ -30,7 +30,7 @@ import java.util.concurrent.Callable;
 @Command(
     name = "makers", mixinStandardHelpOptions = true,
     description = "Compares an old and large account with a new one on three members. It times the way from a logon to the " +
-        "first missed report in each protocol, and each way of withdrawing one quote.")
+        "first missed report in each protocol, and each way of cancelling one quote.")
 public final class MakersCommand implements Callable<Integer> {
     private static final int RUNS_MAX = 99;
     private static final int ORDERS_MAX = 90_000;

@@ -23,7 +23,7 @@ enum Step {
         this.text = text;
     }
 
-    boolean isWithdrawal() {
+    boolean isCancel() {
         return compareTo(FIX_MASS_QUOTE) >= 0;
     }
 }

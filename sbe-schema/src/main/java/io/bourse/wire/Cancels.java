@@ -14,11 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The rule for which requests only withdraw orders, and therefore go first: every kind of cancel, the countdown that stands for
+ * The rule for which requests count as cancels, and therefore go first: those that cancel orders, the countdown that stands for
  * one, and a mass quote without a quantity above zero. A gateway must know this before it spends time on a request, so the rule
  * reads the bytes of each protocol as they have arrived. An instance belongs to one thread.
  */
-public final class Withdrawals {
+public final class Cancels {
     private static final Pattern FIX_TYPE = Pattern.compile("\u000135=([^\u0001]*)");
     /** A size that is not zero, or the window of a protection. */
     private static final Pattern FIX_QUOTING = Pattern.compile("\u0001((134|135|293|294)=[0.]*[^0.\u0001]|20001=)");
