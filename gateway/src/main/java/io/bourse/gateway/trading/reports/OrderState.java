@@ -336,7 +336,7 @@ public final class OrderState {
         return updatedNs;
     }
 
-    /** Whether it can only close lots of a position. */
+    /** Whether it can only reduce a position. */
     public boolean onlyReduces() {
         return terms().flags().contains(OrderFlag.REDUCE_ONLY) || terms().flags().contains(OrderFlag.CLOSE_POSITION);
     }
