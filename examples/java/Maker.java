@@ -114,7 +114,7 @@ public final class Maker implements TradingListener {
     }
 
     @Override
-    public void onLoggedOn(final LogonAckDecoder answer) {
+    public void onLoggedOn(final LogonAckDecoder response) {
         System.out.println("logged on");
         requote();
         if (instrumentId == 0) {
@@ -137,8 +137,8 @@ public final class Maker implements TradingListener {
     }
 
     @Override
-    public void onQueryDone(final Query query, final QueryDoneDecoder answer) {
-        if (ResultCode.get(answer.code()) != ResultCode.OK) {
+    public void onQueryDone(final Query query, final QueryDoneDecoder response) {
+        if (ResultCode.get(response.code()) != ResultCode.OK) {
             client.query(query);
         } else if (instrumentId == 0) {
             throw new IllegalArgumentException("there is no market " + symbol);

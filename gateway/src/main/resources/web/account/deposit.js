@@ -37,7 +37,7 @@ export const deposit = {
       return { ...chosen, to: await own.get('user/bank-details', { asset }).catch((error) => ({ problem: errorText(error) })), deposits: [] };
     }
     const to = network?.is_open ? await own.get('user/deposit-address', { asset, network: network.network })
-      .then(async (answer) => ({ ...answer, picture: await qrCode(answer.address) }), (error) => ({ problem: errorText(error) })) : undefined;
+      .then(async (response) => ({ ...response, picture: await qrCode(response.address) }), (error) => ({ problem: errorText(error) })) : undefined;
     return { ...chosen, network, to, deposits: network ? await own.get('user/deposits', { asset }) : [] };
   },
   draw: ({ assets, asset, networks, network, to, deposits }) => (!asset ? card(t.deposit, html`<p>${t.noAssets}</p>`) : [

@@ -8,7 +8,7 @@ import { changed, notify, state } from '../state.js';
 import { t } from '../texts.js';
 
 /**
- * @typedef {Record<string, any>} Row An object of an answer; docs/reference/rest.md has the fields.
+ * @typedef {Record<string, any>} Row An object of a response; docs/reference/rest.md has the fields.
  * @typedef {Record<string, string>} Query The parameters in the address of a page.
  */
 
@@ -81,12 +81,12 @@ export const reload = () => changed({ pageCount: state.pageCount + 1 });
  * @param {string} title also the text of the button
  * @param {unknown} fields
  * @param {(values: Record<string, string>) => Promise<A>} action
- * @param {(answer: A) => unknown} [result] what is shown afterwards
+ * @param {(response: A) => unknown} [result] what is shown afterwards
  */
 export function ask(title, fields, action, result) {
-  const next = (/** @type {A} */ answer) => {
+  const next = (/** @type {A} */ response) => {
     reload();
-    return result ? { title, body: () => html`<form method="dialog">${result(answer)}
+    return result ? { title, body: () => html`<form method="dialog">${result(response)}
       <button type="submit" class="main">${t.close}</button></form>` } : null;
   };
   changed({ dialog: { title, body: () => html`<form @submit=${whenSent(action, next)}>${fields}

@@ -23,10 +23,10 @@ export async function addApp(factor) {
 
 /** @param {() => void} [onMade] */
 export const makeCodes = (onMade) => ask(t.createCodes, html`<p>${t.recoveryHint}</p>${passwordField()}`,
-  ({ password }) => own.post('user/recovery-codes', { password }), (answer) => {
+  ({ password }) => own.post('user/recovery-codes', { password }), (response) => {
     onMade?.();
-    return html`<p class="warning">${t.codesOnce}</p>${answer.recovery_codes.map(code)}<div class="pair">
-      ${copyButton(answer.recovery_codes.join('\n'))}${button(t.saveFile, () => save('recovery-codes.txt', [answer.recovery_codes.join('\r\n')]))}</div>`;
+    return html`<p class="warning">${t.codesOnce}</p>${response.recovery_codes.map(code)}<div class="pair">
+      ${copyButton(response.recovery_codes.join('\n'))}${button(t.saveFile, () => save('recovery-codes.txt', [response.recovery_codes.join('\r\n')]))}</div>`;
   });
 
 export const enterMailCode = () => ask(t.confirmMail, html`<p>${t.mailSent}</p>

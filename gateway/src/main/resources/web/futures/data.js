@@ -80,14 +80,14 @@ export async function refresh() {
   }
   isReading = true;
   isOutdated = false;
-  const answer = await own.get('futures/account').catch(() => null);
+  const response = await own.get('futures/account').catch(() => null);
   isReading = false;
-  read = answer ? { ...answer, user } : read;
+  read = response ? { ...response, user } : read;
   changed();
   if (isOutdated) {
     await refresh();
   }
-  isOutdated ||= !answer;
+  isOutdated ||= !response;
 }
 
 /** @param {Row} report of the private stream */

@@ -35,8 +35,8 @@ function close(position) {
   const value = `${number(Math.abs(position.position_quantity * position.mark_price).toPrecision(6))} ${quoteOf(position)}`;
   ask(t.closePosition, () => review([[t.market, marketName(marketOf(position))], [t.type, t.kinds.MARKET],
     [order.side === 'BUY' ? t.buy : t.sell, number(order.quantity)], [t.value, value]]), async () => {
-    const answer = await api.createOrder(order);
-    if (answer.order_status !== 'FILLED') {
+    const response = await api.createOrder(order);
+    if (response.order_status !== 'FILLED') {
       notify(t.notClosed, 'bad');
     }
   });

@@ -45,7 +45,7 @@ function actions(/** @type {Row} */ row) {
   return buttons(
     { label: say`Approve`, title: row.sentence, lines: row.lines, method, path, scope: row.proposal_type === 'DEPOSIT' ? 'CUSTODY' : 'OPERATE',
       effect: say`It is executed at once, unless you have proposed it and it is not due yet.`,
-      result: (/** @type {Row} */ answer) => (answer.password ? `${say`The new password is shown only now:`} ${answer.password}` : null) },
+      result: (/** @type {Row} */ response) => (response.password ? `${say`The new password is shown only now:`} ${response.password}` : null) },
     { label: say`Discard`, title: row.sentence, lines: row.lines, method: 'DELETE', path: `admin/proposals/${row.proposal_id}`,
       effect: say`The proposal ends, and nothing is executed.` });
 }

@@ -55,7 +55,7 @@ export const removal = (asset) => ({ label: say`Remove a statement`, scope: 'CUS
   effect: say`The bookings of these days no longer count, unless they were credited. Read the right statements of these days again afterwards.`,
   fields: [{ name: 'from_day', label: say`First day`, type: 'date' }, { name: 'to_day', label: say`Last day`, type: 'date' }],
   send: (/** @type {Row} */ days) => call('DELETE', `admin/assets/${asset}/bank-statement`, { query: days }),
-  result: (/** @type {Row} */ answer) => say`Bookings removed: ${answer.voided_bookings}. Kept: ${answer.kept_bookings}.` });
+  result: (/** @type {Row} */ response) => say`Bookings removed: ${response.voided_bookings}. Kept: ${response.kept_bookings}.` });
 
 /** Each booking is a deposit with a reference of its own, so sending it again is safe. @param {Row[]} rows */
 async function creditEach(rows) {
@@ -81,7 +81,7 @@ async function userIdOf(username) {
 const credit = (label, rows) => ({ label, scope: 'CUSTODY', send: () => creditEach(rows),
   title: say`Credit ${exact(sumOf(rows.map((row) => row.quantity)), rows[0].asset)} ${rows[0].asset}`,
   effect: say`The user can use the money at once. This cannot be undone. Each reference is credited once.`,
-  result: (/** @type {Row} */ answer) => say`Bookings credited: ${answer.count} of ${rows.length}.` });
+  result: (/** @type {Row} */ response) => say`Bookings credited: ${response.count} of ${rows.length}.` });
 
 /** @param {Row} row */
 const assign = (row) => ({ ...credit(say`Assign`, [row]), fields: [text('username', say`Username`)],

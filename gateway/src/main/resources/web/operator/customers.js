@@ -45,7 +45,7 @@ const computedPrice = (name) => Object.assign((/** @type {Row} */ row) => number
 /** @type {(position: Row, userId: string) => object} */
 const closing = ({ market }, userId) => ({ label: say`Close position`, title: market, path: `admin/perpetuals/${market}/close-position`,
   body: { customer_id: userId }, effect: say`A market order closes as much of the position as the book takes within the price range.`,
-  result: (/** @type {Row} */ answer) => say`The position is now ${number(answer.position_quantity)}.` });
+  result: (/** @type {Row} */ response) => say`The position is now ${number(response.position_quantity)}.` });
 
 const orderId = (/** @type {Row} */ row) => row.order_id;
 

@@ -10,7 +10,7 @@ import { emptyState } from './empty-states.js';
 import { say, translated } from './say.js';
 
 /**
- * @typedef {Record<string, any>} Row An object of an answer.
+ * @typedef {Record<string, any>} Row An object of a response.
  * @typedef {Record<string, string>} Query The parameters in the address of a view.
  * @typedef {Record<string, (row: Row) => unknown>} Columns For each title in English, the cell of a row.
  */

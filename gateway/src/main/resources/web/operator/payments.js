@@ -76,7 +76,7 @@ function networkActions({ network, network_state: state }) {
 
 const approval = (/** @type {Row} */ row) => ({ label: say`Approve`, scope: 'CUSTODY', path: `admin/users/${row.user.user_id}/deposit`,
   title: say`Approve ${exact(row.quantity, row.asset)} ${row.asset} for ${nameOf(row.user)}`, effect: say`The user can use the money at once. This cannot be undone.`,
-  body: { asset: row.asset, quantity: row.quantity, reference: row.reference }, result: (/** @type {any} */ answer) => depositResult(answer, row.user) });
+  body: { asset: row.asset, quantity: row.quantity, reference: row.reference }, result: (/** @type {any} */ response) => depositResult(response, row.user) });
 
 /**
  * One list of the payouts and of the withdrawals that have none, such as those without an address.

@@ -598,7 +598,7 @@ export const TEXTS = {
   'Uncovered loss': ['Ungedeckter Verlust', '未覆盖的损失'],
 };
 
-/** @type {typeof TEXTS} The constants in answers. */
+/** @type {typeof TEXTS} The constants in responses. */
 export const CONSTANTS = {
   CROSS: ['Cross', '全仓'], ISOLATED: ['isoliert', '逐仓'],
   OPEN: ['offen', '挂单中'], BUY: ['Kauf', '买入'], SELL: ['Verkauf', '卖出'], MAKER: ['Maker', '挂单'], TAKER: ['Taker', '吃单'],

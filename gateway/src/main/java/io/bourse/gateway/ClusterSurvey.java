@@ -31,7 +31,7 @@ final class ClusterSurvey {
         this.options = options;
     }
 
-    /** Blocks for some seconds if a member or gateway does not answer. */
+    /** Blocks for some seconds if a member or gateway does not respond. */
     synchronized Map<String, Object> read() {
         if (newest == null || System.nanoTime() - newestNs > REUSE_NS) {
             final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -56,11 +56,11 @@ final class ClusterSurvey {
             "gateways", gateways.stream().map(CompletableFuture::join).toList());
     }
 
-    /** The health is null if the gateway does not answer with one. */
+    /** The health is null if the gateway does not respond with one. */
     private static CompletableFuture<Object> health(final HttpClient http, final URI url) {
         final HttpRequest request = HttpRequest.newBuilder(url.resolve("/api/v1/health")).build();
         return http.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), HEALTH_LENGTH_MAX))
-            .thenApply(answer -> Json.tree(answer.body())).orTimeout(HEALTH_TIMEOUT_S, TimeUnit.SECONDS)
+            .thenApply(response -> Json.tree(response.body())).orTimeout(HEALTH_TIMEOUT_S, TimeUnit.SECONDS)
             .handle((health, failure) -> Json.object("url", url.toString(), "health", health));
     }
 }

@@ -105,7 +105,7 @@ public final class Gateway implements AutoCloseable {
 
     /**
      * Starts a gateway and returns when it listens. Beside another gateway, that is when it is ready. Otherwise the cluster
-     * may start later, and until then commands are answered with 503.
+     * may start later, and until then commands get 503.
      *
      * @throws IllegalArgumentException          if options contradict each other; the message says which
      * @throws PortInUseException                if it cannot listen
@@ -309,7 +309,7 @@ public final class Gateway implements AutoCloseable {
             .start(cluster.requests()::isConnected);
         final CompatibleApi compatibleApi = wiring.compatibleApi(accountEvents);
         final Router router = new Router(kind.guarded(wiring.routes()), backends.pages(), authenticator,
-            origins, compatibleApi::answer, workers, options.rateLimits());
+            origins, compatibleApi::respond, workers, options.rateLimits());
 
         final StreamHub hub = new StreamHub(loops);
         final PolledStreams polled = open(new PolledStreams(hub, history));

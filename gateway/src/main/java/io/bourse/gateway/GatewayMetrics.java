@@ -22,8 +22,8 @@ import java.util.function.ToDoubleFunction;
  */
 final class GatewayMetrics implements AutoCloseable {
     private static final long SAMPLE_INTERVAL_MS = 1_000;
-    /** A store that has not answered within this time counts as down until it does. */
-    private static final long ANSWER_MS_MAX = 1_000;
+    /** A store that has not responded within this time counts as down until it does. */
+    private static final long RESPONSE_MS_MAX = 1_000;
 
     private final ScheduledExecutorService sampler =
         Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("gateway-metrics").factory());
@@ -62,7 +62,7 @@ final class GatewayMetrics implements AutoCloseable {
             return;
         }
         CompletableFuture.allOf(stores.stream().map(Store::ask).toArray(CompletableFuture[]::new)).exceptionally(down -> null)
-            .completeOnTimeout(null, ANSWER_MS_MAX, TimeUnit.MILLISECONDS).join();
+            .completeOnTimeout(null, RESPONSE_MS_MAX, TimeUnit.MILLISECONDS).join();
         membersEventSequence = events.eventSequence();
         stores.forEach(Store::publish);
     }
@@ -78,7 +78,7 @@ final class GatewayMetrics implements AutoCloseable {
 
     private final class Store {
         private final LongSupplier appliedEventSequence;
-        private CompletableFuture<Sample> answer = CompletableFuture.completedFuture(Sample.DOWN);
+        private CompletableFuture<Sample> response = CompletableFuture.completedFuture(Sample.DOWN);
         private volatile Sample newest = Sample.DOWN;
 
         Store(final String name, final String source, final LongSupplier appliedEventSequence) {
@@ -91,14 +91,14 @@ final class GatewayMetrics implements AutoCloseable {
         }
 
         CompletableFuture<Sample> ask() {
-            if (answer.isDone()) {
-                answer = CompletableFuture.supplyAsync(this::read, Thread::startVirtualThread);
+            if (response.isDone()) {
+                response = CompletableFuture.supplyAsync(this::read, Thread::startVirtualThread);
             }
-            return answer;
+            return response;
         }
 
         void publish() {
-            newest = answer.exceptionally(down -> Sample.DOWN).getNow(Sample.DOWN);
+            newest = response.exceptionally(down -> Sample.DOWN).getNow(Sample.DOWN);
         }
 
         private Sample read() {

@@ -42,7 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AbuseTest {
     private static final String ORDER = "{\"market\":\"AAA_QQQ\",\"side\":\"BUY\",\"price\":\"1\",\"quantity\":\"1\"}";
     private static final List<Route> ROUTES = Wiring.withoutBackends(null, null, null).routes();
-    /** Kinds of field, a JSON value, and the code of the answer. */
+    /** Kinds of field, a JSON value, and the code of the response. */
     private static final String VALUES = """
         TEXT SECRET DATA ID | "" | EMPTY_FIELD
         TEXT SECRET DATA ID | "a\\u0000" | BAD_ENCODING
@@ -112,8 +112,8 @@ class AbuseTest {
                 route.fields().keySet().forEach(name -> queries.add("?" + market + name + "=" + value));
             }
             for (final String query : queries) {
-                final Answer answer = caller.send(route.method(), path(route, value) + query, "");
-                assertTrue(answer.status() < 500, route.path() + query + ": " + answer);
+                final Answer response = caller.send(route.method(), path(route, value) + query, "");
+                assertTrue(response.status() < 500, route.path() + query + ": " + response);
             }
         }
     }
@@ -218,12 +218,12 @@ class AbuseTest {
     }
 
     private static void assertLimited(final String code, final Supplier<Answer> request) {
-        final Answer answer = Stream.generate(request).limit(500).filter(Answer::isBusy).findFirst().orElseThrow();
-        assertRefused(429, code, answer);
-        assertTrue(Integer.parseInt(answer.header("Retry-After")) > 0);
+        final Answer response = Stream.generate(request).limit(500).filter(Answer::isBusy).findFirst().orElseThrow();
+        assertRefused(429, code, response);
+        assertTrue(Integer.parseInt(response.header("Retry-After")) > 0);
     }
 
-    private static void assertRefused(final int status, final String code, final Answer answer) {
-        assertEquals(status + " " + code, answer.status() + " " + answer.text("code"), answer.body());
+    private static void assertRefused(final int status, final String code, final Answer response) {
+        assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

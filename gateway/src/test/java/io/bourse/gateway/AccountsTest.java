@@ -65,10 +65,10 @@ class AccountsTest {
         }
     }
 
-    private static void refused(final int status, final String code, final Answer answer) throws Exception {
-        assertEquals(status, answer.status(), answer.body());
-        assertEquals(code, answer.text("code"), answer.body());
-        assertTrue(answer.text("reason").endsWith("."), answer.body());
+    private static void refused(final int status, final String code, final Answer response) throws Exception {
+        assertEquals(status, response.status(), response.body());
+        assertEquals(code, response.text("code"), response.body());
+        assertTrue(response.text("reason").endsWith("."), response.body());
     }
 
     /** A user with a password. */
@@ -196,8 +196,8 @@ class AccountsTest {
             final String[] words = route.split(" ");
             final List<String> codes = new ArrayList<>();
             for (final RestClient caller : callers.values()) {
-                final Answer answer = caller.send(words[0], words[1], "POST".equals(words[0]) ? "{}" : "");
-                codes.add(answer.status() == 200 ? "ok" : answer.text("code"));
+                final Answer response = caller.send(words[0], words[1], "POST".equals(words[0]) ? "{}" : "");
+                codes.add(response.status() == 200 ? "ok" : response.text("code"));
             }
             found.put(route, codes);
         }
@@ -430,11 +430,12 @@ class AccountsTest {
                     case "session" -> otherSession;
                     default -> otherKey;
                 };
-                final Answer answer = ask(caller, route, target, values);
-                final boolean isRight = "own".equals(each.getValue()) ? answer.status() != 401 && answer.status() != 500 :
-                    each.getValue().equals(Integer.toString(answer.status()));
-                if (!isRight || answer.body().contains("\"order_id\":\"" + orderId + '"') || answer.body().contains("owners")) {
-                    wrong.add(route.method() + ' ' + route.path() + " by " + each + ": " + answer);
+                final Answer response = ask(caller, route, target, values);
+                final boolean isRight = "own".equals(each.getValue()) ? response.status() != 401 && response.status() != 500 :
+                    each.getValue().equals(Integer.toString(response.status()));
+                if (!isRight || response.body().contains("\"order_id\":\"" + orderId + '"') || response.body()
+                    .contains("owners")) {
+                    wrong.add(route.method() + ' ' + route.path() + " by " + each + ": " + response);
                 }
                 count++;
             }
@@ -476,7 +477,7 @@ class AccountsTest {
         assertEquals("Enters an order", document.path("paths").path("/api/v1/order").path("post").path("summary").asString());
         document.path("paths").forEach(path -> path.forEach(operation -> assertTrue(
             operation.path("responses").path("200").path("content").path("application/json").has("schema"),
-            () -> operation.path("operationId").asString() + " has no schema: see Answering")));
+            () -> operation.path("operationId").asString() + " has no schema: see Responder")));
         final JsonNode order = document.path("paths").path("/api/v1/order").path("post");
         assertEquals("Trading", order.at("/tags/0").asString());
         assertTrue(order.findPath("fills").at("/items/properties").has("fee"), order::toString);
@@ -493,10 +494,10 @@ class AccountsTest {
         }
         // The first delay of a second can pass while a busy machine hashes the guess. Each further guess doubles it.
         TestExchange.await(() -> anybody.post("/api/v1/session", guess).headers().firstValueAsLong("Retry-After").orElse(0) > 1);
-        final Answer answer = anybody.send(anybody.request("POST", "/api/v1/session",
+        final Answer response = anybody.send(anybody.request("POST", "/api/v1/session",
             "{\"username\":\"" + person.name + "\",\"password\":\"" + PASSWORD + "\"}"));
-        assertEquals(429, answer.status(), answer.body());
-        assertTrue(answer.headers().firstValueAsLong("Retry-After").orElse(0) >= 1);
+        assertEquals(429, response.status(), response.body());
+        assertTrue(response.headers().firstValueAsLong("Retry-After").orElse(0) >= 1);
         person().logIn();
         TestExchange.await(() -> anybody.post("/api/v1/session",
             Map.of("username", person.name, "password", PASSWORD)).status() == 200);
@@ -624,9 +625,9 @@ class AccountsTest {
         final long nowMs = System.currentTimeMillis();
         for (final String timestamp : List.of(Long.toString(nowMs - 6_000), Long.toString(nowMs + 7_000),
             Long.toString(nowMs / 1_000), "now", "1".repeat(16))) {
-            final Answer answer = signedAt(person, "GET", "/api/v1/user/balances", "", timestamp);
-            refused(401, "BAD_TIMESTAMP", answer);
-            assertTrue(Math.abs(answer.json().path("server_time").asLong() - nowMs) < 5_000, answer.body());
+            final Answer response = signedAt(person, "GET", "/api/v1/user/balances", "", timestamp);
+            refused(401, "BAD_TIMESTAMP", response);
+            assertTrue(Math.abs(response.json().path("server_time").asLong() - nowMs) < 5_000, response.body());
         }
         final Answer time =
             anybody.send(anybody.request("GET", "/api/v1/time", ""));

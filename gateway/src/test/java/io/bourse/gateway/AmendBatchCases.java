@@ -71,13 +71,13 @@ abstract class AmendBatchCases {
                 outcomes.add(report.request() + " " + ResultCode.get(report.code()));
             }
         }) {
-            polled.awaitAnswers();
+            polled.awaitResponses();
             final AmendOrderBatchEncoder.AmendsEncoder amends = polled.client.amendOrderBatch().amendsCount(3);
             amends.next().clientOrderId(1).price(950).quantity(1_000);
             amends.next().clientOrderId(3).price(950).quantity(1_000);
             amends.next().clientOrderId(2).price(8).quantity(3);
             final long first = polled.client.send();
-            polled.awaitAnswers();
+            polled.awaitResponses();
 
             assertEquals(List.of(first + " OK", first + 1 + " UNKNOWN_ORDER", first + 2 + " OK"), outcomes);
         }

@@ -67,10 +67,10 @@ class AttackTest {
         final RestClient key = person().key;
         final Map<String, String> headers = key.signatureHeaders("POST", ORDER, TERMS);
 
-        final List<CompletableFuture<Answer>> answers = Stream.of(here, there, here, there).map(gateway ->
+        final List<CompletableFuture<Answer>> responses = Stream.of(here, there, here, there).map(gateway ->
             CompletableFuture.supplyAsync(() -> gateway.sendWith("POST", ORDER, TERMS, headers))).toList();
 
-        assertEquals(List.of(200, 409, 409, 409), answers.stream().map(answer -> answer.join().status()).sorted().toList());
+        assertEquals(List.of(200, 409, 409, 409), responses.stream().map(response -> response.join().status()).sorted().toList());
         assertEquals(1, ok(key.get("/api/v1/orders?status=all")).json().size());
     }
 
@@ -268,7 +268,7 @@ class AttackTest {
         final String desk = ok(payer.key.post("/api/v1/sub-accounts", Map.of("name", "desk"))).text("user_id");
         // The count starts again at midnight, so it may take twice the limit.
         refused(429, "TOO_MANY_TRANSFERS", Stream.generate(() -> pay(payer, "transfer?to_user_id=" + desk, 1))
-            .limit(401).filter(answer -> answer.status() == 429).findFirst().orElseThrow());
+            .limit(401).filter(response -> response.status() == 429).findFirst().orElseThrow());
     }
 
     @Test
@@ -361,7 +361,7 @@ class AttackTest {
         return socket.awaitReply();
     }
 
-    private static void refused(final int status, final String code, final Answer answer) {
-        assertEquals(status + " " + code, answer.status() + " " + answer.text("code"), answer.body());
+    private static void refused(final int status, final String code, final Answer response) {
+        assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

@@ -312,8 +312,8 @@ class BinaryAbuseTest {
             socket.setSoTimeout(30_000);
             // R is the random number. Renegotiation needs TLS 1.2 or older.
             socket.getOutputStream().write(bytes(hex.replace("R", "5a".repeat(32))));
-            final String answer = HexFormat.of().formatHex(socket.getInputStream().readAllBytes());
-            assertTrue(answer.matches("(15030.0002....)*"), "only alerts: " + answer);
+            final String response = HexFormat.of().formatHex(socket.getInputStream().readAllBytes());
+            assertTrue(response.matches("(15030.0002....)*"), "only alerts: " + response);
         }
     }
 

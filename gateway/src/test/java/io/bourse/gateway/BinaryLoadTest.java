@@ -208,7 +208,7 @@ class BinaryLoadTest {
 
     /** Enters and cancels resting orders. */
     private static void quote(final PolledClient trader, final int batchCount) {
-        trader.awaitAnswers();
+        trader.awaitResponses();
         for (int batch = 0; batch < batchCount; batch++) {
             for (int id = 1; id <= BATCH; id++) {
                 trader.client.newOrder().instrumentId(1).clientOrderId(id).side(Side.BUY).price(100 + id).quantity(1);
@@ -216,7 +216,7 @@ class BinaryLoadTest {
                 trader.client.cancelOrder().clientOrderId(id);
                 trader.client.send();
             }
-            trader.awaitAnswers();
+            trader.awaitResponses();
         }
     }
 

@@ -138,7 +138,7 @@ class BinaryMarketDataTest {
                 .quantity(10_000).displayQuantity(3_000);
             assertTrue(trader.client.send() > 0);
         }
-        trader.awaitAnswers();
+        trader.awaitResponses();
         assertBooks(readers);
         for (final Reader reader : readers) {
             reader.await(() -> reader.indicatedLots == 10_000);
@@ -154,12 +154,12 @@ class BinaryMarketDataTest {
     private static void trade(final List<PolledClient> traders, final Random random) {
         for (int batch = 0; batch < 20; batch++) {
             final PolledClient trader = traders.get(batch % 2);
-            trader.awaitAnswers();
+            trader.awaitResponses();
             for (int i = 0; i < 40; i++) {
                 prepare(trader.client, random);
                 assertTrue(trader.client.send() > 0);
             }
-            trader.awaitAnswers();
+            trader.awaitResponses();
         }
     }
 

@@ -115,14 +115,14 @@ abstract class CompatibleApiCases {
         for (final String price : List.of("1", "2", "3", "4")) {
             final String form = timed(LIMIT + price);
             final String signature = RestClient.sign(user.apiSecret(), form);
-            final Answer answer = switch (price) {
+            final Answer response = switch (price) {
                 case "1" -> send("POST", "/api/v3/order?" + form + "&signature=" + signature.toUpperCase(), "");
                 case "2" -> send("POST", "/api/v3/order", form + "&signature=" + signature);
                 case "3" -> send("POST", "/api/v3/order?signature=" + signature, form);
                 default -> send("POST", "/api/v3/order", "signature=" + signature + "&" + form);
             };
-            assertEquals(200, answer.status(), answer.body());
-            assertEquals("NEW", answer.text("status"));
+            assertEquals(200, response.status(), response.body());
+            assertEquals("NEW", response.text("status"));
         }
         assertEquals(4, signed("GET", "/api/v3/openOrders", "").json().size());
         assertEquals(4, signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().size());
@@ -133,9 +133,9 @@ abstract class CompatibleApiCases {
         for (final Map.Entry<String, Integer> each : Map.of(LIMIT + "1.001", -1013, LIMIT + "0.5", -1013, LIMIT + "ten", -1100,
             LIMIT + "9000000", -2010, "symbol=NONE&side=BUY&type=MARKET&quantity=1", -1121, "symbol=CCCQQQ&type=MARKET", -1102,
             "symbol=CCCQQQ&side=HOLD&type=MARKET&quantity=1", -1117, "symbol=CCCQQQ&side=BUY&type=BEST", -1116).entrySet()) {
-            final Answer answer = signed("POST", "/api/v3/order", each.getKey());
-            assertEquals(400, answer.status(), answer.body());
-            assertEquals(each.getValue(), answer.json().path("code").asInt(), each.getKey() + ": " + answer.body());
+            final Answer response = signed("POST", "/api/v3/order", each.getKey());
+            assertEquals(400, response.status(), response.body());
+            assertEquals(each.getValue(), response.json().path("code").asInt(), each.getKey() + ": " + response.body());
         }
         assertEquals(-2011, signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&orderId=999999").json().path("code").asInt());
         assertEquals(-2013, signed("GET", "/api/v3/order", "symbol=CCCQQQ&orderId=999999").json().path("code").asInt());
@@ -210,14 +210,14 @@ abstract class CompatibleApiCases {
             socket.send("{");
             socket.send(message(7, "session.logon", ""));
             socket.send("{\"id\":8,\"method\":\"account.status\"}");
-            final List<String> answers = new ArrayList<>();
+            final List<String> responses = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
-                final JsonNode answer = socket.awaitReply();
-                answers.add(answer.path("id").asString() + ' ' + answer.path("status").asInt() + ' ' +
-                    answer.path("error").path("code").asInt());
+                final JsonNode response = socket.awaitReply();
+                responses.add(response.path("id").asString() + ' ' + response.path("status").asInt() + ' ' +
+                    response.path("error").path("code").asInt());
             }
             assertEquals(List.of("1 200 0", "2 200 0", "x 400 -1102", "4 404 -1000", "5 400 -1102", "null 400 -1100", "7 200 0",
-                "8 200 0"), answers);
+                "8 200 0"), responses);
         }
     }
 
@@ -274,15 +274,15 @@ abstract class CompatibleApiCases {
             }
             return null;
         };
-        Answer answer;
+        Answer response;
         do {
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 threads.invokeAll(Collections.nCopies(16, useUp));
             }
-            answer = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6&cancelReplaceMode=STOP_ON_FAILURE" + mode +
+            response = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6&cancelReplaceMode=STOP_ON_FAILURE" + mode +
                 "&newClientOrderId=same&cancelOrigClientOrderId=same&cancelNewClientOrderId=" + UUID.randomUUID());
-        } while (answer.isOk());
-        return answer;
+        } while (response.isOk());
+        return response;
     }
 
     @Test
@@ -405,9 +405,9 @@ abstract class CompatibleApiCases {
         }
     }
 
-    private static String halves(final Answer answer) throws Exception {
-        final JsonNode data = answer.json().path("data");
-        return answer.status() + " " + answer.json().path("code").asInt() + ' ' + data.path("cancelResult").asString() + ' ' +
+    private static String halves(final Answer response) throws Exception {
+        final JsonNode data = response.json().path("data");
+        return response.status() + " " + response.json().path("code").asInt() + ' ' + data.path("cancelResult").asString() + ' ' +
             data.path("newOrderResult").asString();
     }
 
@@ -545,9 +545,9 @@ abstract class CompatibleApiCases {
         """)
     void shouldRefuseWhatItWouldIgnoreAndNameIt(final String route, final String parameters, final int code, final String name)
         throws Exception {
-        final Answer answer = signed(route.split(" ")[0], route.split(" ")[1], "symbol=CCCQQQ&" + parameters);
-        assertEquals(code, answer.json().path("code").asInt(), answer.body());
-        assertTrue(answer.text("msg").contains(name), answer.body());
+        final Answer response = signed(route.split(" ")[0], route.split(" ")[1], "symbol=CCCQQQ&" + parameters);
+        assertEquals(code, response.json().path("code").asInt(), response.body());
+        assertTrue(response.text("msg").contains(name), response.body());
     }
 
     @Test
@@ -661,7 +661,7 @@ abstract class CompatibleApiCases {
         }
     }
 
-    /** The typed decoders of nautilus_trader refuse a whole answer if one of these is missing or has another type. */
+    /** The typed decoders of nautilus_trader refuse a whole response if one of these is missing or has another type. */
     @Test
     void shouldHaveTheFieldsThatTypedClientsRequire() throws Exception {
         final JsonNode info = send("GET", "/api/v3/exchangeInfo", "").json();
@@ -722,9 +722,10 @@ abstract class CompatibleApiCases {
         assertEquals("{\"code\":-2013,\"msg\":\"Order does not exist.\"}", signed("GET", "/api/v3/order", unknown).body());
         assertEquals("{\"code\":-2011,\"msg\":\"Unknown order sent.\"}", signed("DELETE", "/api/v3/order", unknown).body());
         final String late = "timestamp=" + (System.currentTimeMillis() - 20_000);
-        final Answer answer =
+        final Answer response =
             send("GET", "/api/v3/account?" + late + "&signature=" + RestClient.sign(user.apiSecret(), late), "");
-        assertTrue(answer.body().contains("-1021") && answer.text("msg").startsWith("Timestamp for this request"), answer.body());
+        assertTrue(response.body().contains("-1021") && response.text("msg").startsWith("Timestamp for this request"),
+            response.body());
     }
 
     /** freqtrade enters its stop at the exchange, reads it, and cancels it before it sells. */
@@ -799,14 +800,14 @@ abstract class CompatibleApiCases {
                 "quantity", round % 4 == 0 ? "1" : "0.5");
             final CompletableFuture<Answer> taken = CompletableFuture.supplyAsync(() -> other.post("/api/v1/order", taker));
             final boolean isAll = round % 2 == 0;
-            final JsonNode answer = isAll ? signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().path(0) :
+            final JsonNode response = isAll ? signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().path(0) :
                 signed("DELETE", "/api/v3/order", name + "&cancelRestrictions=ONLY_NEW").json();
             final BigDecimal traded = new BigDecimal(taken.get().ok().text("executed_quantity"));
-            if (answer.has("status")) {
-                assertEquals(0, traded.compareTo(new BigDecimal(answer.path("executedQty").asString())), answer::toString);
-                assertTrue(isAll || traded.signum() == 0, answer::toString);
+            if (response.has("status")) {
+                assertEquals(0, traded.compareTo(new BigDecimal(response.path("executedQty").asString())), response::toString);
+                assertTrue(isAll || traded.signum() == 0, response::toString);
             } else {
-                assertTrue(traded.signum() > 0, answer::toString);
+                assertTrue(traded.signum() > 0, response::toString);
                 signed("DELETE", "/api/v3/order", name);
             }
         }

@@ -84,8 +84,8 @@ abstract class CustodyCases {
         return ok(operator.get(path)).json().findValuesAsString("withdrawal_id");
     }
 
-    private static void refused(final int status, final String code, final Answer answer) throws Exception {
-        assertEquals(status + " " + code, answer.status() + " " + answer.text("code"), answer.body());
+    private static void refused(final int status, final String code, final Answer response) throws Exception {
+        assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 
     @Test
@@ -312,7 +312,7 @@ abstract class CustodyCases {
         }
     }
 
-    /** The wallet service stalls after the headers of its first answer, and fails in another way at the second attempt. */
+    /** The wallet service stalls after the headers of its first response, and fails in another way at the second attempt. */
     @Test
     @Tag("protocols")
     void shouldGoOnReportingAndSayWhyWhenAWalletServiceStalls(@TempDir final Path folder) throws Exception {

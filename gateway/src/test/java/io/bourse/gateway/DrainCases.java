@@ -147,12 +147,12 @@ abstract class DrainCases {
     void shouldMoveTheJavaClientWithoutARefusalOrACancel() throws Exception {
         launch(DRAIN_SECONDS);
         try (PolledClient maker = new PolledClient(user, gateway.binaryPort(), other.binaryPort())) {
-            maker.awaitAnswers();
+            maker.awaitResponses();
             maker.client.resetProtection().quoteSetId(1).windowNs(1_000_000_000).maxFills(100);
             maker.client.send();
             long sentCount = 1;
             quote(maker, sentCount++);
-            maker.awaitAnswers();
+            maker.awaitResponses();
             final JsonNode orderId = orders().at("/0/order_id");
 
             final CompletableFuture<Void> drained = drain();
@@ -162,7 +162,7 @@ abstract class DrainCases {
             }
             awaitEnd(drained);
             gateway.close();
-            maker.awaitAnswers();
+            maker.awaitResponses();
             assertEquals(1, maker.disconnects.size());
             assertEquals(sentCount, maker.executedCount());
             assertEquals(0, maker.refusedCount());
@@ -197,15 +197,15 @@ abstract class DrainCases {
         try (BinaryClient client = binarySession(1)) {
             final CompletableFuture<Void> drained = drain();
             final CompletableFuture<Void> flow = CompletableFuture.runAsync(() -> cancelUntilClosed(client));
-            long answeredRequest = 1;
+            long respondedRequest = 1;
             BinaryClient.Message message = client.read().orElseThrow();
             while (!"Logout".equals(message.name())) {
-                answeredRequest = "RequestDone".equals(message.name()) ? message.number("request") : answeredRequest;
+                respondedRequest = "RequestDone".equals(message.name()) ? message.number("request") : respondedRequest;
                 message = client.read().orElseThrow();
             }
-            assertTrue(answeredRequest > 1);
+            assertTrue(respondedRequest > 1);
             try (BinaryClient moved = new BinaryClient(other.binaryPort()).logOn(user, 1, 0)) {
-                assertEquals(answeredRequest, moved.await("LogonAck").number("lastRequest"));
+                assertEquals(respondedRequest, moved.await("LogonAck").number("lastRequest"));
                 awaitEnd(drained);
             }
             awaitEnd(flow);

@@ -246,9 +246,9 @@ abstract class FixCases {
         g | 335=x 263=0                                     | 35=j 372=g 380=3
         D | 11=x 55=FIX_QUO 54=1 38=1 44=5                  | 35=3 371=40 372=D
         """)
-    void shouldAnswerARequestThatIsNotPossible(final String type, final String fields, final String answer) throws Exception {
+    void shouldAnswerARequestThatIsNotPossible(final String type, final String fields, final String response) throws Exception {
         client.send(type, fields);
-        client.await(answer);
+        client.await(response);
     }
 
     /** Each row has the fields to change in a valid Logon and the expected response. */
@@ -272,7 +272,7 @@ abstract class FixCases {
                 fields.put(field[0], field[1]);
             }
         }
-        assertEquals(List.of("5 " + reason), answers(message("A", fields)));
+        assertEquals(List.of("5 " + reason), responses(message("A", fields)));
     }
 
     private static Map<String, String> logon(final int sessionId) {
@@ -291,8 +291,8 @@ abstract class FixCases {
     void shouldEndASessionThatBreaksTheRules(final String change, final String reason) throws Exception {
         final Map<String, String> fields = new LinkedHashMap<>(Map.of("34", "2", "49", "10", "56", "BOURSE"));
         fields.put(change.split("=")[0], change.split("=")[1]);
-        final List<String> answers = answers(message("A", logon(10)), message("0", fields));
-        assertTrue(answers.stream().anyMatch(each -> each.startsWith("5 ") && each.contains(reason)), answers.toString());
+        final List<String> responses = responses(message("A", logon(10)), message("0", fields));
+        assertTrue(responses.stream().anyMatch(each -> each.startsWith("5 ") && each.contains(reason)), responses.toString());
     }
 
     @Test
@@ -466,10 +466,10 @@ abstract class FixCases {
 
     @Test
     void shouldAskForMessagesThatAreMissing() throws Exception {
-        final List<String> answers = answers(message("A", logon(11)),
+        final List<String> responses = responses(message("A", logon(11)),
             message("0", Map.of("34", "9", "49", "11", "56", "BOURSE")),
             message("5", Map.of("34", "10", "49", "11", "56", "BOURSE")));
-        assertTrue(answers.contains("2 "), answers.toString());
+        assertTrue(responses.contains("2 "), responses.toString());
     }
 
     @Test
@@ -480,7 +480,7 @@ abstract class FixCases {
             messages.append(message("0", Map.of("34", Integer.toString(2 + i), "49", "13", "56", "BOURSE")))
                 .append(message("0", Map.of("34", Integer.toString(1_000_000 + i), "49", "13", "56", "BOURSE")));
         }
-        assertEquals("5 Messages from 1003 on are missing", answers(messages.toString()).getLast());
+        assertEquals("5 Messages from 1003 on are missing", responses(messages.toString()).getLast());
     }
 
     @Test
@@ -503,7 +503,7 @@ abstract class FixCases {
     @Test
     void shouldTakeMessagesInPieces() throws Exception {
         final String messages = message("A", logon(12)) + message("5", Map.of("34", "2", "49", "12", "56", "BOURSE"));
-        assertEquals(List.of("A ", "5 "), answers(messages.split("")));
+        assertEquals(List.of("A ", "5 "), responses(messages.split("")));
     }
 
     /** The orders exceed both one read and the limit on requests in flight. */
@@ -525,7 +525,7 @@ abstract class FixCases {
     @CsvSource({"GET / HTTP/1.1", "8=FIX.4.2|9=5|35=0|10=163|", "8=FIX.4.4|9=|", "8=FIX.4.4|9=99999|", "8=FIX.4.4|9=000000000",
         "8=FIX.4.4|9=5|35=0|11=163|", "8=FIX.4.4|9=5|35=0|10=000|"})
     void shouldCloseAConnectionThatBringsGarbage(final String bytes) throws Exception {
-        assertEquals(List.of(), answers(bytes.replace('|', '\u0001')));
+        assertEquals(List.of(), responses(bytes.replace('|', '\u0001')));
     }
 
     @Test
@@ -730,7 +730,7 @@ abstract class FixCases {
             ok(exchange.trader("FIX", "QUO").post("/api/v1/order",
                 Map.of("market", MARKET, "side", "BUY", "price", "21", "quantity", "1")));
             final Message fill = desk.await("150=F 11=resting");
-            // The gateway's TestRequest follows the fill, and the client's answer confirms it.
+            // The gateway's TestRequest follows the fill, and the client's response confirms it.
             TestExchange.await(() -> desk.numbers()[1] > fill.getHeader().getInt(34) + 1);
 
             desk.forgetFrom(accepted + 1);
@@ -771,14 +771,14 @@ abstract class FixCases {
         final String late = TIME.format(LocalDateTime.now(ZoneOffset.UTC).minusSeconds(125));
         final Map<String, String> order = new LinkedHashMap<>(Map.of("34", "2", "49", "10", "56", "BOURSE", "52", late));
         order.putAll(Map.of("11", "late", "55", MARKET, "54", "1", "38", "1", "40", "2", "44", "5", "60", late));
-        final List<String> answers = answers(message("A", logon(10)), message("D", order));
+        final List<String> responses = responses(message("A", logon(10)), message("D", order));
         assertEquals(List.of("3 SendingTime accuracy problem", "5 SendingTime accuracy problem"),
-            answers.stream().filter(each -> each.contains("accuracy")).toList());
+            responses.stream().filter(each -> each.contains("accuracy")).toList());
 
         final Map<String, String> again = logon(10);
         again.putAll(Map.of("34", "3", "789", "9"));
-        final String answer = received(message("A", again), message("5", Map.of("34", "4", "49", "10", "56", "BOURSE")));
-        assertEquals("4", field(answer, "789"), answer);
+        final String response = received(message("A", again), message("5", Map.of("34", "4", "49", "10", "56", "BOURSE")));
+        assertEquals("4", field(response, "789"), response);
         assertEquals(404, shared.get("/api/v1/order?client_order_id=late").status());
     }
 
@@ -806,7 +806,7 @@ abstract class FixCases {
         final String logout = message("5", Map.of("34", "2", "49", "12", "56", "BOURSE"));
         final String test = message("1", Map.of("34", "2", "49", "12", "56", "BOURSE", "112", "x"));
         final String logon = message("A", logon(12));
-        assertEquals(List.of("A ", "5 "), answers(summed(logon.substring(0, logon.length() - 7).replaceFirst("9=", "9=0000")),
+        assertEquals(List.of("A ", "5 "), responses(summed(logon.substring(0, logon.length() - 7).replaceFirst("9=", "9=0000")),
             test.replace("112=x", "112=y"), test.replace("112=x", "112="), "noise", logout).stream()
             .filter(each -> !each.startsWith("1 ") && !each.startsWith("8 ")).toList());
     }
@@ -814,10 +814,10 @@ abstract class FixCases {
     @Test
     @Timeout(10)
     void shouldSkipToAHighNumberAtOnce() throws Exception {
-        final List<String> answers = answers(message("A", logon(11)),
+        final List<String> responses = responses(message("A", logon(11)),
             message("4", Map.of("34", "2", "49", "11", "56", "BOURSE", "123", "Y", "36", "2000000000")),
             message("5", Map.of("34", "2000000000", "49", "11", "56", "BOURSE")));
-        assertEquals("5 ", answers.getLast());
+        assertEquals("5 ", responses.getLast());
     }
 
     @Test
@@ -843,7 +843,7 @@ abstract class FixCases {
     }
 
     /** MsgType and Text of everything that comes until the gateway closes the connection. */
-    private static List<String> answers(final String... messages) throws Exception {
+    private static List<String> responses(final String... messages) throws Exception {
         return Stream.of(received(messages).split("(?=8=FIX\\.4\\.4\u0001)")).filter(message -> !message.isEmpty())
             .map(message -> field(message, "35") + " " + field(message, "58")).toList();
     }

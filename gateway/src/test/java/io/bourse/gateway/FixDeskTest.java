@@ -143,9 +143,9 @@ class FixDeskTest {
         Z  | 117=r 298=2                               | 35=b 117=r 297=5
         Z  | 117=s 298=1                               | 35=b 117=s 297=5
         """)
-    void shouldAnswerWhatIsNotPossible(final String type, final String fields, final String answer) throws Exception {
+    void shouldAnswerWhatIsNotPossible(final String type, final String fields, final String response) throws Exception {
         shared.send(type, fields);
-        shared.await(answer);
+        shared.await(response);
     }
 
     @Test

@@ -42,7 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * One account trades with itself through /api/v1, /api/v3, FIX and the binary protocol at once, and each cancels and amends the
- * orders of all. The four streams of reports must be equal, agree with PostgreSQL, and contain the state of every answer.
+ * orders of all. The four streams of reports must be equal, agree with PostgreSQL, and contain the state of every response.
  */
 @Timeout(120)
 @Tag("gate")
@@ -59,11 +59,11 @@ class FourDoorsTest {
     private record Order(long orderId, Side side, long price) {
     }
 
-    /** An order after a report or in an answer, in whole units. */
+    /** An order after a report or in a response, in whole units. */
     private record State(long orderId, long executed, long remaining, boolean isCancelled) {
     }
 
-    /** Each request returns the state in its answer, or null if it is refused. */
+    /** Each request returns the state in its response, or null if it is refused. */
     private interface Door {
         State enter(Side side, long price, long quantity, long name) throws Exception;
 
@@ -91,11 +91,11 @@ class FourDoorsTest {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 final List<Door> doors = List.of(new V1(own), new V3(compatible), new Fix(fix), new Binary(binary));
                 final Random seeds = new Random(Seeds.seed());
-                final List<State> answers = new ArrayList<>();
+                final List<State> responses = new ArrayList<>();
                 final List<State> cancels = new CopyOnWriteArrayList<>();
                 for (final Future<List<State>> each : threads.invokeAll(
                     doors.stream().map(door -> play(door, new Random(seeds.nextLong()), cancels)).toList())) {
-                    answers.addAll(each.get());
+                    responses.addAll(each.get());
                 }
                 final long last = doors.getFirst().enter(Side.BUY, 1, 1, names.incrementAndGet()).orderId;
                 for (final Door door : doors) {
@@ -104,7 +104,7 @@ class FourDoorsTest {
                     }
                     assertEquals(doors.getFirst().reports(), door.reports(), door.getClass().getSimpleName());
                 }
-                check(doors.getFirst().reports(), answers, cancels);
+                check(doors.getFirst().reports(), responses, cancels);
             }
         }
     }
@@ -116,7 +116,7 @@ class FourDoorsTest {
 
     private Callable<List<State>> play(final Door door, final Random random, final List<State> cancels) {
         return () -> {
-            final List<State> answers = new ArrayList<>();
+            final List<State> responses = new ArrayList<>();
             for (int i = 0; i < REQUESTS_OF_DOOR; i++) {
                 final int count = orders.size();
                 final Order recent = count < 4 ? null : orders.get(count - 1 - random.nextInt(4));
@@ -124,21 +124,21 @@ class FourDoorsTest {
                 final long name = names.incrementAndGet();
                 final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
                 final long price = 9 + random.nextInt(3);
-                final State answer = kind < 2 ? door.enter(side, price, 2 + random.nextInt(5), name)
+                final State response = kind < 2 ? door.enter(side, price, 2 + random.nextInt(5), name)
                     : kind == 2 ? door.amend(recent, 1 + random.nextInt(3), name) : door.cancel(recent, name);
                 if (kind < 2) {
-                    orders.add(new Order(answer.orderId, side, price));
+                    orders.add(new Order(response.orderId, side, price));
                 }
-                if (answer != null) {
-                    (answer.isCancelled ? cancels : answers).add(answer);
+                if (response != null) {
+                    (response.isCancelled ? cancels : responses).add(response);
                 }
             }
-            return answers;
+            return responses;
         };
     }
 
-    private void check(final List<State> reports, final List<State> answers, final List<State> cancels) {
-        answers.forEach(answer -> assertTrue(reports.contains(answer), () -> answer + " is not in " + reports));
+    private void check(final List<State> reports, final List<State> responses, final List<State> cancels) {
+        responses.forEach(response -> assertTrue(reports.contains(response), () -> response + " is not in " + reports));
         assertEquals(reports.stream().filter(State::isCancelled).map(State::toString).sorted().toList(),
             cancels.stream().map(State::toString).sorted().toList(), "each cancel has exactly one answer");
         assertTrue(cancels.size() > 10 && reports.stream().filter(it -> it.executed > 0).count() > 50, reports::toString);
@@ -196,26 +196,26 @@ class FourDoorsTest {
                 "CANCELLED".equals(order.path("order_status").asString("CANCELLED")));
         }
 
-        private static State answer(final Answer answer) {
-            assertTrue(answer.status() < 500, answer::body);
-            return answer.status() == 200 ? state(answer.json()) : null;
+        private static State response(final Answer response) {
+            assertTrue(response.status() < 500, response::body);
+            return response.status() == 200 ? state(response.json()) : null;
         }
 
         @Override
         public State enter(final Side side, final long price, final long quantity, final long name) {
-            return answer(user.post("/api/v1/order", Map.of("market", MARKET, "side", side.name(), "price", "" + price,
+            return response(user.post("/api/v1/order", Map.of("market", MARKET, "side", side.name(), "price", "" + price,
                 "quantity", "" + quantity, "client_order_id", "" + name, "strategy_id", "" + name, "strategy_type", "7")));
         }
 
         @Override
         public State amend(final Order order, final long quantity, final long name) {
-            return answer(user.send("PUT", "/api/v1/order",
+            return response(user.send("PUT", "/api/v1/order",
                 "{\"order_id\":\"" + order.orderId + "\",\"quantity\":\"" + quantity + "\"}"));
         }
 
         @Override
         public State cancel(final Order order, final long name) {
-            return answer(user.delete("/api/v1/order?order_id=" + order.orderId));
+            return response(user.delete("/api/v1/order?order_id=" + order.orderId));
         }
 
         @Override
@@ -253,11 +253,11 @@ class FourDoorsTest {
         private State send(final String method, final String path, final String parameters, final long name) {
             final String query =
                 "symbol=ALLQUO&newClientOrderId=" + name + "&" + parameters + "&timestamp=" + System.currentTimeMillis();
-            final Answer answer = user.send(user.request(method, "/api/v3/" + path + "?" + query + "&signature=" +
+            final Answer response = user.send(user.request(method, "/api/v3/" + path + "?" + query + "&signature=" +
                 RestClient.sign(user.apiSecret(), query), "").header("X-MBX-APIKEY", user.apiKey()));
-            assertTrue(answer.status() < 500, answer::body);
-            final JsonNode order = answer.json().has("amendedOrder") ? answer.json().path("amendedOrder") : answer.json();
-            return answer.status() != 200 ? null
+            assertTrue(response.status() < 500, response::body);
+            final JsonNode order = response.json().has("amendedOrder") ? response.json().path("amendedOrder") : response.json();
+            return response.status() != 200 ? null
                 : of(order, "orderId", order.has("qty") ? "qty" : "origQty", "executedQty", "status");
         }
 
@@ -361,7 +361,7 @@ class FourDoorsTest {
             client.await("LogonAck");
         }
 
-        private State answer(final long request) throws Exception {
+        private State respond(final long request) throws Exception {
             do {
                 read();
             } while (!"RequestDone".equals(last.name()) || last.number("request") != request);
@@ -374,20 +374,20 @@ class FourDoorsTest {
             client.send(new NewOrderEncoder(), it -> it.request(name).clientOrderId(name).price(price * TICKS_OF_UNIT)
                 .quantity(quantity * LOTS_OF_UNIT).instrumentId(1).side(side).orderType(OrderType.LIMIT)
                 .timeInForce(TimeInForce.GTC).selfTradePrevention(SelfTradePrevention.NONE).strategyId(name).strategyType(7));
-            return answer(name);
+            return respond(name);
         }
 
         @Override
         public State amend(final Order order, final long quantity, final long name) throws Exception {
             client.send(new AmendOrderEncoder(), it -> it.request(name).orderId(order.orderId)
                 .price(order.price * TICKS_OF_UNIT).quantity(quantity * LOTS_OF_UNIT));
-            return answer(name);
+            return respond(name);
         }
 
         @Override
         public State cancel(final Order order, final long name) throws Exception {
             client.send(new CancelOrderEncoder(), it -> it.request(name).orderId(order.orderId));
-            return answer(name);
+            return respond(name);
         }
 
         @Override

@@ -124,9 +124,9 @@ abstract class FrontEndCases {
         final RestClient browser = TestExchange.client(gateway.port());
         assertTrue(browser.sendWith("OPTIONS", "/api/v1/" + target, "", Map.of("Origin", ORIGIN,
             "Access-Control-Request-Method", method)).ok().header("Access-Control-Allow-Methods").contains(method));
-        final Answer answer = browser.sendWith(method, "/api/v1/" + target, body.replace('\'', '"'), Map.of("Origin", ORIGIN));
-        assertEquals(ORIGIN, answer.ok().header("Access-Control-Allow-Origin"));
-        return answer.json();
+        final Answer response = browser.sendWith(method, "/api/v1/" + target, body.replace('\'', '"'), Map.of("Origin", ORIGIN));
+        assertEquals(ORIGIN, response.ok().header("Access-Control-Allow-Origin"));
+        return response.json();
     }
 
     private static void assertFields(final String names, final JsonNode object) {

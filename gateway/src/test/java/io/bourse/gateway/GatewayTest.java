@@ -77,10 +77,10 @@ class GatewayTest {
         return user.post("/api/v1/order", Map.of("market", market, "side", side, "price", price, "quantity", quantity));
     }
 
-    private static void refused(final int status, final String code, final Answer answer) throws Exception {
-        assertEquals(status, answer.status(), answer.body());
-        assertEquals(code, answer.text("code"), answer.body());
-        assertTrue(answer.text("reason").endsWith("."), answer.body());
+    private static void refused(final int status, final String code, final Answer response) throws Exception {
+        assertEquals(status, response.status(), response.body());
+        assertEquals(code, response.text("code"), response.body());
+        assertTrue(response.text("reason").endsWith("."), response.body());
     }
 
     private static String balance(final RestClient user, final String asset) throws Exception {
@@ -212,9 +212,9 @@ class GatewayTest {
         for (int i = 1; i <= 5; i++) {
             ok(order(user, market, "BUY", "1.0" + i, "1"));
         }
-        final Answer answer = ok(user.send("DELETE", "/api/v1/orders", "{\"market\":\"" + market + "\"}"));
-        assertEquals("Cancelled All Orders", answer.text("status"));
-        assertEquals(5, answer.json().path("count").asInt());
+        final Answer response = ok(user.send("DELETE", "/api/v1/orders", "{\"market\":\"" + market + "\"}"));
+        assertEquals("Cancelled All Orders", response.text("status"));
+        assertEquals(5, response.json().path("count").asInt());
         assertEquals("1000000/0", balance(user, "QQQ"));
     }
 
@@ -334,9 +334,9 @@ class GatewayTest {
         requests.add(signed(user, target, nowMs, target + "\n{}"));
         final Set<String> bodies = new HashSet<>();
         for (final HttpRequest.Builder request : requests) {
-            final Answer answer = anybody.send(request);
-            assertEquals(401, answer.status(), answer.body());
-            bodies.add(answer.body());
+            final Answer response = anybody.send(request);
+            assertEquals(401, response.status(), response.body());
+            bodies.add(response.body());
         }
         assertEquals(1, bodies.size(), bodies.toString());
     }

@@ -99,9 +99,9 @@ class LateRequestsTest {
         final String body = fields.replace("ORDER", ORDER).replace("SIDE", "'side':'BUY','price':'9','quantity':'1'")
             .replace("OTHER", exchange.trader().userId());
 
-        final Answer answer = send(method, path, body + ",'deadline':" + (System.currentTimeMillis() - 1));
+        final Answer response = send(method, path, body + ",'deadline':" + (System.currentTimeMillis() - 1));
 
-        assertEquals(List.of("DEADLINE_EXCEEDED"), answer.json().findValuesAsString("code").stream().distinct().toList());
+        assertEquals(List.of("DEADLINE_EXCEEDED"), response.json().findValuesAsString("code").stream().distinct().toList());
         assertEquals(before, ordersAndBalances());
     }
 
@@ -171,7 +171,7 @@ class LateRequestsTest {
                 codes.add(report.code());
             }
         }) {
-            polled.awaitAnswers();
+            polled.awaitResponses();
             final TradingClient client = polled.client;
             client.resetProtection().quoteSetId(1).windowNs(1_000).deadlineNs(Long.MAX_VALUE);
             client.send();
@@ -184,7 +184,7 @@ class LateRequestsTest {
             client.send();
             final long lateMs = System.currentTimeMillis() + 2L * configuration.requestTimeoutMs();
             TestExchange.await(() -> System.currentTimeMillis() > lateMs);
-            polled.awaitAnswers();
+            polled.awaitResponses();
         }
         assertEquals(List.of(0, TradingClient.DEADLINE_EXCEEDED, TradingClient.DEADLINE_EXCEEDED, 0, 0), codes);
     }

@@ -168,8 +168,8 @@ class ListingTest {
         return BigDecimal.ZERO;
     }
 
-    private static void assertRefused(final String code, final String partOfReason, final Answer answer) {
-        assertEquals(code, answer.text("code"), answer::toString);
-        assertTrue(answer.text("reason").contains(partOfReason), answer::toString);
+    private static void assertRefused(final String code, final String partOfReason, final Answer response) {
+        assertEquals(code, response.text("code"), response::toString);
+        assertTrue(response.text("reason").contains(partOfReason), response::toString);
     }
 }

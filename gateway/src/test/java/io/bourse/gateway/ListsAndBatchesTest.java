@@ -71,7 +71,7 @@ class ListsAndBatchesTest {
     @Test
     void shouldEnterAndCancelABinaryList() throws Exception {
         try (BinaryClient reports = binary(2); PolledClient maker = new PolledClient(user, gateway.binaryPort())) {
-            maker.awaitAnswers();
+            maker.awaitResponses();
             for (final OrderListType type : List.of(OrderListType.OTO, OrderListType.OTOCO)) {
                 final var orders = maker.client.newOrderList().instrumentId(instrumentId).listType(type).ordersCount(3);
                 orders.next().clientOrderId(1).side(Side.BUY).orderType(OrderType.LIMIT).price(100).quantity(2)
@@ -82,7 +82,7 @@ class ListsAndBatchesTest {
                     .timeInForce(TimeInForce.GTC).strategyId(33);
                 maker.client.send();
             }
-            maker.awaitAnswers();
+            maker.awaitResponses();
             assertFields("report=1 code=64", reports.await("RequestDone"));
             final long listId = reports.await("OrderAccepted").number("orderListId");
             assertFields("clientOrderId=2 price=110 isPending=1 strategyId=0 orderListId=" + listId,
@@ -94,7 +94,7 @@ class ListsAndBatchesTest {
                 reports.await("OpenOrder"));
             maker.client.cancelOrderList().orderListId(listId);
             maker.client.send();
-            maker.awaitAnswers();
+            maker.awaitResponses();
             assertFields("code=0 count=2", reports.await("RequestDone"));
         }
     }
@@ -124,7 +124,7 @@ class ListsAndBatchesTest {
         final Gateway stopping = exchange.gateway(3, "--binary-port", "0");
         try (BinaryClient reports = binary(2);
             PolledClient maker = new PolledClient(user, stopping.binaryPort(), gateway.binaryPort())) {
-            maker.awaitAnswers();
+            maker.awaitResponses();
             final var orders = maker.client.newOrderBatch().ordersCount(100);
             for (int i = 1; i <= 100; i++) {
                 orders.next().clientOrderId(i).instrumentId(instrumentId).side(Side.BUY).orderType(OrderType.LIMIT)
@@ -136,14 +136,14 @@ class ListsAndBatchesTest {
                 assertFields("request=" + request++ + " clientOrderId=" + i + " code=" + (i == 50 ? 18 : 0),
                     reports.await("RequestDone"));
             }
-            // The maker has not read the answers to its orders, and its cancels reach no gateway.
+            // The maker has not read the responses to its orders, and its cancels reach no gateway.
             stopping.close();
             final var cancels = maker.client.cancelOrderBatch().cancelsCount(100);
             for (int i = 1; i <= 100; i++) {
                 cancels.next().clientOrderId(i);
             }
             assertEquals(request, maker.client.send());
-            maker.awaitAnswers();
+            maker.awaitResponses();
             for (int i = 1; i <= 100; i++) {
                 assertFields("request=" + request++ + " code=" + (i == 50 ? 27 : 0), reports.await("RequestDone"));
             }
@@ -241,21 +241,21 @@ class ListsAndBatchesTest {
     @Order(Integer.MAX_VALUE)
     void shouldSendClientsAwayWithoutTheClusterAndKeepTheirOrders() throws Exception {
         try (FixClient desk = fix(); PolledClient maker = new PolledClient(user, gateway.binaryPort())) {
-            maker.awaitAnswers();
+            maker.awaitResponses();
             maker.client.newOrder().clientOrderId(1).instrumentId(instrumentId).side(Side.BUY).price(1).quantity(1)
                 .cancelOnDisconnect((short) 1);
             maker.client.send();
-            maker.awaitAnswers();
+            maker.awaitResponses();
             exchange.stopMember();
             maker.await(() -> maker.disconnects.size() == 2);
             assertTrue(maker.disconnects.getFirst().endsWith("closes the connection: NO_LEADER"), maker.disconnects::toString);
             assertTrue(maker.disconnects.getLast().endsWith("rejects the logon: NO_LEADER"), maker.disconnects::toString);
             TestExchange.await(() -> desk.logoutText().startsWith("NO_LEADER"));
             exchange.startMember();
-            maker.awaitAnswers();
+            maker.awaitResponses();
             maker.client.cancelOrder().clientOrderId(1);
             maker.client.send();
-            maker.awaitAnswers();
+            maker.awaitResponses();
             desk.await("11=1 150=4 58=REQUESTED");
         }
     }

@@ -147,9 +147,9 @@ abstract class MarketRulesCases {
     }
 
     private void assertRefusedRules(final String rules, final String sentence) throws Exception {
-        final Answer answer = operate("rules", rules);
-        refused(400, "INVALID_DEFINITION", answer);
-        assertTrue(answer.body().contains(sentence), answer.body());
+        final Answer response = operate("rules", rules);
+        refused(400, "INVALID_DEFINITION", response);
+        assertTrue(response.body().contains(sentence), response.body());
     }
 
     @Test
@@ -352,7 +352,7 @@ abstract class MarketRulesCases {
         fields(pairs).forEach((name, value) -> assertEquals(value, json.path(name).asString(), name + " of " + json));
     }
 
-    private static void refused(final int status, final String code, final Answer answer) throws Exception {
-        assertEquals(status + " " + code, answer.status() + " " + answer.text("code"), answer.body());
+    private static void refused(final int status, final String code, final Answer response) throws Exception {
+        assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

@@ -59,10 +59,10 @@ abstract class OrderRulesCases {
         return user.post("/api/v1/order", fields(fields("market", market, "side", side), more));
     }
 
-    private static void refused(final int status, final String code, final Answer answer) throws Exception {
-        assertEquals(status, answer.status(), answer.body());
-        assertEquals(code, answer.text("code"), answer.body());
-        assertTrue(answer.text("reason").endsWith("."), answer.body());
+    private static void refused(final int status, final String code, final Answer response) throws Exception {
+        assertEquals(status, response.status(), response.body());
+        assertEquals(code, response.text("code"), response.body());
+        assertTrue(response.text("reason").endsWith("."), response.body());
     }
 
     private static JsonNode show(final RestClient user, final String orderId) throws Exception {

@@ -61,9 +61,9 @@ class PasskeyTest {
         }
     }
 
-    private static void refused(final int status, final String code, final Answer answer) throws Exception {
-        assertEquals(status, answer.status(), answer.body());
-        assertEquals(code, answer.text("code"), answer.body());
+    private static void refused(final int status, final String code, final Answer response) throws Exception {
+        assertEquals(status, response.status(), response.body());
+        assertEquals(code, response.text("code"), response.body());
     }
 
     /** A user with a session and a passkey. */
@@ -155,7 +155,7 @@ class PasskeyTest {
 
     /** Tampers with a valid response, or with the passkey before it responds. */
     private interface Fraud {
-        Map<String, String> answer(Person victim) throws Exception;
+        Map<String, String> respond(Person victim) throws Exception;
     }
 
     /** Returns forged responses for a passwordless login, keyed by the defect and the expected error code. */
@@ -241,9 +241,9 @@ class PasskeyTest {
         frauds.putAll(repetitionsAndNonsense());
         for (final Map.Entry<String, Fraud> fraud : frauds.entrySet()) {
             final Person victim = person();
-            final Map<String, String> answer = fraud.getValue().answer(victim);
+            final Map<String, String> response = fraud.getValue().respond(victim);
             final int sessions = ok(victim.session.get("/api/v1/sessions")).json().size();
-            final Answer said = elsewhere.post(SESSION, answer);
+            final Answer said = elsewhere.post(SESSION, response);
             final String code = fraud.getKey().substring(fraud.getKey().lastIndexOf(' ') + 1);
             assertTrue(said.status() == 401 && code.equals(said.text("code")), fraud.getKey() + ": " + said);
             assertEquals(sessions, ok(victim.session.get("/api/v1/sessions")).json().size(), fraud.getKey());
@@ -256,10 +256,10 @@ class PasskeyTest {
         final SoftwarePasskey uncounted = new SoftwarePasskey(origin);
         uncounted.signCount = 0;
         ok(add(person.session, uncounted));
-        final Map<String, String> answer = uncounted.use(logIn());
-        ok(anybody.post(SESSION, answer));
-        refused(401, "CHALLENGE_EXPIRED", anybody.post(SESSION, answer));
-        refused(401, "CHALLENGE_EXPIRED", elsewhere.post(SESSION, answer));
+        final Map<String, String> response = uncounted.use(logIn());
+        ok(anybody.post(SESSION, response));
+        refused(401, "CHALLENGE_EXPIRED", anybody.post(SESSION, response));
+        refused(401, "CHALLENGE_EXPIRED", elsewhere.post(SESSION, response));
         ok(elsewhere.post(SESSION, uncounted.use(logIn())));
     }
 
@@ -290,9 +290,9 @@ class PasskeyTest {
         refused(401, "WRONG_PASSKEY", add(person.session, foreign));
         final SoftwarePasskey passkey = new SoftwarePasskey(origin);
         refused(401, "CHALLENGE_EXPIRED", person.session.post(PASSKEYS, passkey.create(newPasskey(other.session))));
-        final Map<String, String> answer = passkey.create(newPasskey(person.session));
-        ok(person.session.post(PASSKEYS, answer));
-        refused(401, "CHALLENGE_EXPIRED", person.session.post(PASSKEYS, answer));
+        final Map<String, String> response = passkey.create(newPasskey(person.session));
+        ok(person.session.post(PASSKEYS, response));
+        refused(401, "CHALLENGE_EXPIRED", person.session.post(PASSKEYS, response));
         refused(401, "WRONG_PASSKEY", person.session.post(PASSKEYS, Map.of("client_data", "bm9u", "attestation", "bm9u")));
         refused(400, "BAD_DATA", person.session.post(PASSKEYS, Map.of("client_data", "+/+/", "attestation", "bm9u")));
         refused(400, "MISSING_FIELD", person.session.post(PASSKEYS, Map.of()));
@@ -312,10 +312,10 @@ class PasskeyTest {
         exchange.withUsers(users -> assertDoesNotThrow(() -> {
             final PasskeyVerifier verifier = new PasskeyVerifier(users, clock::get);
             final Users.User user = new Users.User(UUID.randomUUID(), "late", 1, Users.Role.USER, false);
-            final Map<String, String> answer = new SoftwarePasskey(origin)
+            final Map<String, String> response = new SoftwarePasskey(origin)
                 .create(Json.tree(Json.text(verifier.creationOptions(user, List.of()))));
-            final byte[] clientData = Base64.getUrlDecoder().decode(answer.get("client_data"));
-            final byte[] attestation = Base64.getUrlDecoder().decode(answer.get("attestation"));
+            final byte[] clientData = Base64.getUrlDecoder().decode(response.get("client_data"));
+            final byte[] attestation = Base64.getUrlDecoder().decode(response.get("attestation"));
             final String host = origin.substring("http://".length());
             clock.addAndGet(300_000);
             // The challenge is accepted. Only storing the passkey fails, because the user does not exist.

@@ -148,7 +148,7 @@ final class PerpetualsTest {
                     fills.add(it.tradeId() + " " + it.side() + " " + it.quantity() + " " + it.price());
                 }
             }) {
-            binary.awaitAnswers();
+            binary.awaitResponses();
             moveIndex(850);
             binary.await(() -> fills.contains(fillId + " SELL 10 900"));
             fix.await("150=F 39=2 54=2 32=10 31=900 14=10 6=900 479=Q 20102=Y 848=strategy_type:1 527=" + fillId);
@@ -269,7 +269,7 @@ final class PerpetualsTest {
                 told.add(it.instrumentId() + " at " + it.markPrice());
             }
         }) {
-            polled.awaitAnswers();
+            polled.awaitResponses();
             polled.client.query(Query.PERPETUALS);
             polled.await(() -> told.contains(id + " at 1000"));
             polled.client.changeMargin().instrumentId(id).action(MarginAction.USE_ISOLATED);
@@ -278,7 +278,7 @@ final class PerpetualsTest {
             polled.client.send();
             polled.client.newOrder().instrumentId(id).side(io.bourse.trading.Side.BUY).price(1_000).quantity(2);
             polled.client.send();
-            polled.awaitAnswers();
+            polled.awaitResponses();
             polled.client.query(Query.POSITIONS);
             polled.await(() -> told.contains("2 with 20 %"));
         }
@@ -293,7 +293,7 @@ final class PerpetualsTest {
                 refusals.add(code);
             }
         }) {
-            polled.awaitAnswers();
+            polled.awaitResponses();
             for (int i = 0; i < 201; i++) {
                 polled.client.changeMargin().instrumentId(MARKETS.get()).action(MarginAction.TRANSFER).value(-1);
                 polled.client.send();
@@ -347,14 +347,14 @@ final class PerpetualsTest {
     private void enterBinaryList() throws Exception {
         assertTrue(ok(TestExchange.client(gateway.port()).get("/sbe/bourse-trading.xml")).body().contains("NewOrderList"));
         try (PolledClient polled = new PolledClient(user, gateway.binaryPort())) {
-            polled.awaitAnswers();
+            polled.awaitResponses();
             final NewOrderListEncoder.OrdersEncoder orders =
                 polled.client.newOrderList().instrumentId(MARKETS.get()).listType(OrderListType.OTO).ordersCount(2);
             orders.next().side(Side.BUY).orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC).price(990).quantity(6);
             orders.next().side(Side.SELL).orderType(OrderType.STOP_LOSS).timeInForce(TimeInForce.GTC).stopPrice(970).quantity(6)
                 .flags((short) (OrderFlags.REDUCE_ONLY | OrderFlags.TRIGGER_ON_MARK));
             polled.client.send();
-            polled.awaitAnswers();
+            polled.awaitResponses();
         }
     }
 
@@ -397,7 +397,7 @@ final class PerpetualsTest {
                 told.add(order.quantity() + " at " + order.price());
             }
         }) {
-            reader.awaitAnswers();
+            reader.awaitResponses();
             reader.client.subscribe(MARKETS.get(), BookDepth.ORDERS);
             reader.await(() -> !told.isEmpty());
             ok(order(user, "side=SELL&type=STOP_LOSS&stop_price=990&close_position=true&trigger_on_mark=true"));

@@ -66,9 +66,9 @@ class RealExchangeTest {
             final RestClient same = atDemo.signedBy(user.apiKey(), user.apiSecret());
             final Map<String, String> money = Map.of("asset", "BTC", "quantity", "1", "idempotency_key", "k");
 
-            for (final Answer answer : List.of(atDemo.post("/api/v1/users", Map.of()),
+            for (final Answer response : List.of(atDemo.post("/api/v1/users", Map.of()),
                 same.post("/api/v1/user/deposit", money), same.post("/api/v1/user/withdraw", money))) {
-                assertEquals("503 WRONG_EXCHANGE_KIND", answer.status() + " " + answer.text("code"), answer.body());
+                assertEquals("503 WRONG_EXCHANGE_KIND", response.status() + " " + response.text("code"), response.body());
             }
             TestExchange.await(() -> "WRONG_EXCHANGE_KIND".equals(atDemo.get("/api/v1/health").text("code")));
             assertEquals(List.of("5"), ok(user.get("/api/v1/user/balances")).json().findValuesAsString("available"));
@@ -205,7 +205,7 @@ class RealExchangeTest {
             .orElseThrow(() -> new AssertionError(request + " is not in " + all));
     }
 
-    private static void refused(final int status, final String code, final Answer answer) {
-        assertEquals(status + " " + code, answer.status() + " " + answer.text("code"), answer.body());
+    private static void refused(final int status, final String code, final Answer response) {
+        assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

@@ -92,11 +92,11 @@ final class SafeRetryTest {
         "'price':'100','quantity':'9','display_quantity':'1'"})
     void shouldRepeatTheFirstAnswerBeforeAndAfterTheEndOfAnOrder(final String terms) {
         final String order = "'side':'BUY','client_order_id':'a'," + terms;
-        final JsonNode answer = withoutFills(post(buyer, "order", order));
-        assertEquals(answer, ok(post(buyer.at(second), "order", order)).json());
+        final JsonNode response = withoutFills(post(buyer, "order", order));
+        assertEquals(response, ok(post(buyer.at(second), "order", order)).json());
         ok(post(seller, "order", "'side':'SELL','price':'99','quantity':'0.5'"));
         ok(buyer.delete("/api/v1/orders"));
-        assertEquals(answer, ok(post(buyer, "order", order)).json());
+        assertEquals(response, ok(post(buyer, "order", order)).json());
         assertEquals(1, orderCount());
     }
 
@@ -129,9 +129,9 @@ final class SafeRetryTest {
     @Test
     void shouldRepeatTheFirstAnswerOfAmendedAndPreventedOrders() {
         final String resting = "'side':'BUY','price':'90','quantity':'2','client_order_id':'a'";
-        final JsonNode answer = withoutFills(post(buyer, "order", resting));
+        final JsonNode response = withoutFills(post(buyer, "order", resting));
         ok(buyer.send("PUT", "/api/v1/order", json("'client_order_id':'a','price':'100','quantity':'6'")));
-        assertEquals(answer, ok(post(buyer, "order", resting)).json());
+        assertEquals(response, ok(post(buyer, "order", resting)).json());
         for (final String mode : List.of("EXPIRE_TAKER", "DECREMENT")) {
             final String own =
                 "'side':'SELL','price':'100','quantity':'3','stp_mode':'%s','client_order_id':'%<s'".formatted(mode);
@@ -143,10 +143,10 @@ final class SafeRetryTest {
     @Test
     void shouldEnterOneOrderForConcurrentRequestsAtTwoGateways() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            final List<Future<JsonNode>> answers = threads.invokeAll(IntStream.range(0, 8).<Callable<JsonNode>>mapToObj(i ->
+            final List<Future<JsonNode>> responses = threads.invokeAll(IntStream.range(0, 8).<Callable<JsonNode>>mapToObj(i ->
                 () -> withoutFills(post(buyer.at(i % 2 == 0 ? first : second), "order", BUY + " ".repeat(i)))).toList());
-            for (final Future<JsonNode> answer : answers) {
-                assertEquals(answers.getFirst().get(), answer.get());
+            for (final Future<JsonNode> response : responses) {
+                assertEquals(responses.getFirst().get(), response.get());
             }
         }
         assertEquals(1, orderCount());
@@ -188,9 +188,9 @@ final class SafeRetryTest {
     void shouldEnterAListOnce(final String ids) {
         final String list = "'list_type':'OTO'," + ids +
             "'side':'BUY','price':'100','quantity':'1'},{'side':'SELL','price':'120','quantity':'1'}]";
-        final JsonNode answer = ok(post(buyer, "order/list", list)).json();
+        final JsonNode response = ok(post(buyer, "order/list", list)).json();
         ok(buyer.delete("/api/v1/orders"));
-        assertEquals(answer, ok(post(buyer.at(second), "order/list", list)).json());
+        assertEquals(response, ok(post(buyer.at(second), "order/list", list)).json());
         post(buyer, "order/list", list.replace("120", "121")).refused(409);
         assertEquals(2, orderCount());
     }
@@ -198,11 +198,11 @@ final class SafeRetryTest {
     @Test
     void shouldEnterOrdersAndListsOfTheCompatibleApiOnce() {
         final String order = "side=BUY&type=MARKET&quantity=1&newClientOrderId=a";
-        final JsonNode answer = withoutFills(compatible("order", order));
-        assertEquals(answer, ok(compatible("order", order)).json());
+        final JsonNode response = withoutFills(compatible("order", order));
+        assertEquals(response, ok(compatible("order", order)).json());
         final Answer replaced =
             compatible("order/cancelReplace", order + "&cancelReplaceMode=ALLOW_FAILURE&cancelOrigClientOrderId=gone");
-        assertEquals(answer, replaced.json().at("/data/newOrderResponse"));
+        assertEquals(response, replaced.json().at("/data/newOrderResponse"));
         assertEquals(-2010, compatible("order", order.replace("quantity=1", "quantity=2")).json().path("code").asInt());
         final String list = "listClientOrderId=l&newOrderRespType=RESULT&workingType=LIMIT&workingSide=BUY&workingPrice=100" +
             "&workingQuantity=1&pendingType=LIMIT&pendingSide=SELL&pendingPrice=120&pendingQuantity=1";
@@ -243,8 +243,8 @@ final class SafeRetryTest {
         return ok(buyer.get("/api/v1/orders?status=all")).json().size();
     }
 
-    private static JsonNode withoutFills(final Answer answer) {
-        final ObjectNode json = ok(answer).json().asObject().deepCopy();
+    private static JsonNode withoutFills(final Answer response) {
+        final ObjectNode json = ok(response).json().asObject().deepCopy();
         json.putArray("fills");
         return json;
     }

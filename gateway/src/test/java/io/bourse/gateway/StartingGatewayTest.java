@@ -202,8 +202,8 @@ class StartingGatewayTest {
         }
 
         @Override
-        public void onQueryDone(final Query query, final QueryDoneDecoder answer) {
-            counts.add(answer.count());
+        public void onQueryDone(final Query query, final QueryDoneDecoder response) {
+            counts.add(response.count());
         }
     }
 }

@@ -224,7 +224,7 @@ public final class PieceBench {
         public void stumble() {
             switch (random.nextInt(4)) {
                 case 0 -> ask();
-                case 1 -> answer();
+                case 1 -> respond();
                 case 2 -> takeReplies();
                 default -> takeEvents(random.nextInt(60));
             }
@@ -236,7 +236,7 @@ public final class PieceBench {
         /** Gets the next piece and all events. */
         public void roundTrip() {
             ask();
-            answer();
+            respond();
             takeReplies();
             takeEvents(frames.size());
         }
@@ -255,7 +255,7 @@ public final class PieceBench {
             }
         }
 
-        private void answer() {
+        private void respond() {
             queries.forEach(query -> messages.onMessage(this, 0, query, 0, query.capacity()));
             queries.clear();
         }

@@ -5,8 +5,8 @@ import io.bourse.gateway.api.admin.OverviewResource;
 import io.bourse.gateway.api.admin.WalletCareResource;
 import io.bourse.gateway.api.rest.OpenApi;
 import io.bourse.gateway.business.users.AuditLog;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.identity.Access;
 import io.bourse.gateway.transport.identity.Audit;
@@ -69,7 +69,7 @@ public final class Api {
             route.path().equals(WalletCareResource.REPORT);
     }
 
-    private static HttpAnswer audited(final Audit audit, final Route route, final HttpCall call) {
+    private static HttpResponse audited(final Audit audit, final Route route, final HttpCall call) {
         final Map<String, String> shown = call.parameters().shown(route.fields());
         final Principal principal = call.principal();
         final Map<String, Object> before = new LinkedHashMap<>();

@@ -226,7 +226,7 @@ public final class ClientSessions implements AutoCloseable {
     }
 
     /**
-     * Opens the session of a connection at the exchange, and ends an earlier connection of this session here. The answer is
+     * Opens the session of a connection at the exchange, and ends an earlier connection of this session here. The response is
      * {@link ClientConnection#onOpened}.
      *
      * @return false if there is no room for the request now

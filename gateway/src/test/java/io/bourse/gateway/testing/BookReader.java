@@ -38,7 +38,7 @@ public final class BookReader {
         return levels;
     }
 
-    /** The levels of a REST answer. */
+    /** The levels of a REST response. */
     public static Map<String, BigDecimal> of(final JsonNode depth) {
         final Map<String, BigDecimal> levels = new TreeMap<>();
         put("b", depth.path("bids"), levels);

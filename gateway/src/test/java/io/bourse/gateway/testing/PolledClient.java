@@ -23,13 +23,13 @@ public class PolledClient implements TradingListener, AutoCloseable {
 
     public final TradingClient client;
     public final List<String> disconnects = new ArrayList<>();
-    private final BooleanSupplier isAnswered;
+    private final BooleanSupplier hasResponse;
     private long executedCount;
     private long refusedCount;
 
     public PolledClient(final TradingClientConfiguration configuration) {
         client = new TradingClient(configuration);
-        isAnswered = () -> client.isLoggedOn() && client.unanswered() == 0;
+        hasResponse = () -> client.isLoggedOn() && client.unanswered() == 0;
     }
 
     public PolledClient(final RestClient user, final int... ports) {
@@ -50,9 +50,9 @@ public class PolledClient implements TradingListener, AutoCloseable {
         }
     }
 
-    /** Polls until the client is logged on and all its requests are answered. */
-    public void awaitAnswers() {
-        await(isAnswered);
+    /** Polls until the client is logged on and all its requests have their responses. */
+    public void awaitResponses() {
+        await(hasResponse);
     }
 
     /** Sends an order on instrument 1 that expires at once. */
@@ -61,14 +61,14 @@ public class PolledClient implements TradingListener, AutoCloseable {
         return client.send();
     }
 
-    /** Sends orders in batches and waits for their answers. */
+    /** Sends orders in batches and waits for their responses. */
     public void exchangeOrders(final int batchCount, final int batchLength) {
-        awaitAnswers();
+        awaitResponses();
         for (int batch = 0; batch < batchCount; batch++) {
             for (int i = 0; i < batchLength; i++) {
                 assertTrue(sendOrder() > 0);
             }
-            awaitAnswers();
+            awaitResponses();
         }
     }
 

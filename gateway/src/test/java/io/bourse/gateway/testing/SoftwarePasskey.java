@@ -46,7 +46,7 @@ public final class SoftwarePasskey {
         return generator.generateKeyPair();
     }
 
-    /** Answer to creation options, as POST /user/passkeys takes it. */
+    /** Response to creation options, as POST /user/passkeys takes it. */
     public Map<String, String> create(final JsonNode options) throws Exception {
         userHandle = Base64.getUrlDecoder().decode(options.path("user").path("id").asString());
         final ByteArrayOutputStream attestation = new ByteArrayOutputStream();
@@ -54,13 +54,13 @@ public final class SoftwarePasskey {
         final byte[] data = authenticatorData(flags | HAS_CREDENTIAL, credential());
         attestation.write(ByteBuffer.allocate(2).putShort((short) data.length).array());
         attestation.write(data);
-        final Map<String, String> answer = new LinkedHashMap<>();
-        answer.put("client_data", base64(clientData("webauthn.create", options)));
-        answer.put("attestation", base64(attestation.toByteArray()));
-        return answer;
+        final Map<String, String> response = new LinkedHashMap<>();
+        response.put("client_data", base64(clientData("webauthn.create", options)));
+        response.put("attestation", base64(attestation.toByteArray()));
+        return response;
     }
 
-    /** Answer to request options, as POST /session takes it. */
+    /** Response to request options, as POST /session takes it. */
     public Map<String, String> use(final JsonNode options) throws Exception {
         signCount = signCount == 0 ? 0 : signCount + 1;
         return sign(authenticatorData(flags, new byte[0]), clientData("webauthn.get", options));
@@ -72,15 +72,15 @@ public final class SoftwarePasskey {
         signer.initSign(keys.getPrivate());
         signer.update(authenticatorData);
         signer.update(sha256(clientData));
-        final Map<String, String> answer = new LinkedHashMap<>();
-        answer.put("credential_id", base64(id));
-        answer.put("client_data", base64(clientData));
-        answer.put("authenticator_data", base64(authenticatorData));
-        answer.put("signature", base64(signer.sign()));
+        final Map<String, String> response = new LinkedHashMap<>();
+        response.put("credential_id", base64(id));
+        response.put("client_data", base64(clientData));
+        response.put("authenticator_data", base64(authenticatorData));
+        response.put("signature", base64(signer.sign()));
         if (userHandle != null) {
-            answer.put("user_handle", base64(userHandle));
+            response.put("user_handle", base64(userHandle));
         }
-        return answer;
+        return response;
     }
 
     /** Client data of a ceremony. */

@@ -181,9 +181,9 @@ public final class TestExchange implements AutoCloseable {
         return gateway.port();
     }
 
-    /** A client without identity. It checks every answer against {@code /openapi.json}. */
+    /** A client without identity. It checks every response against {@code /openapi.json}. */
     public static RestClient client(final int port) {
-        return RestClient.anonymous("http://localhost:" + port).observedBy(AnswerCheck::check);
+        return RestClient.anonymous("http://localhost:" + port).observedBy(ResponseCheck::check);
     }
 
     public RestClient operator() {
@@ -191,9 +191,9 @@ public final class TestExchange implements AutoCloseable {
     }
 
     /** Checks that a request was carried out. */
-    public static RestClient.Answer ok(final RestClient.Answer answer) {
-        assertEquals(200, answer.status(), answer.body());
-        return answer;
+    public static RestClient.Answer ok(final RestClient.Answer response) {
+        assertEquals(200, response.status(), response.body());
+        return response;
     }
 
     /** Defines assets with six decimals, unless this method has defined them before. */

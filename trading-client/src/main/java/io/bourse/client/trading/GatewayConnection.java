@@ -17,7 +17,7 @@ final class GatewayConnection {
     private enum State { WAITING, CONNECTING, LOGGING_ON, LOGGED_ON, MOVING, CLOSED }
 
     static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
-    /** Longer than a gateway waits for the answer of the exchange. */
+    /** Longer than a gateway waits for the response of the exchange. */
     static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     /** After a connection that has lasted this long, the client reconnects without a longer delay. */
     private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -42,7 +42,7 @@ final class GatewayConnection {
     private int failures;
     /** Number of consecutive gateways that refused the logon for a lasting reason. */
     private int refusals;
-    /** Number of recent logons without an answer, and when the last one was given up. */
+    /** Number of recent logons without a response, and when the last one was given up. */
     private int unansweredLogons;
     private long unansweredNs;
     /** Start time of the current state. */
@@ -247,19 +247,19 @@ final class GatewayConnection {
         }
         switch (header.templateId()) {
             case LogonAckDecoder.TEMPLATE_ID -> {
-                final LogonAckDecoder answer = new LogonAckDecoder().wrapAndApplyHeader(channel.buffer(), offset, header);
+                final LogonAckDecoder response = new LogonAckDecoder().wrapAndApplyHeader(channel.buffer(), offset, header);
                 refusals = 0;
                 saidNs = heardNs;
-                session.onLoggedOn(answer);
+                session.onLoggedOn(response);
                 enter(State.LOGGED_ON, heardNs);
-                listener.onLoggedOn(answer);
+                listener.onLoggedOn(response);
             }
             case LogonRejectDecoder.TEMPLATE_ID -> {
-                final LogonRejectDecoder answer = new LogonRejectDecoder().wrapAndApplyHeader(channel.buffer(), offset, header);
-                final int code = answer.code();
+                final LogonRejectDecoder response = new LogonRejectDecoder().wrapAndApplyHeader(channel.buffer(), offset, header);
+                final int code = response.code();
                 refusals = isLasting(code) ? refusals + 1 : 0;
                 disconnect(listener, code, gateway() + " rejects the logon: " + name(code) +
-                    (code == SessionCode.REPORTS_GONE.value() ? "; the oldest report is " + answer.oldestReport() : ""), 0);
+                    (code == SessionCode.REPORTS_GONE.value() ? "; the oldest report is " + response.oldestReport() : ""), 0);
             }
             case LogoutDecoder.TEMPLATE_ID -> {
                 final int code = new LogoutDecoder().wrapAndApplyHeader(channel.buffer(), offset, header).codeRaw();

@@ -304,7 +304,7 @@ public final class TradingClient implements AutoCloseable {
     }
 
     /**
-     * Sends a query as soon as the client is logged on. If the connection is lost before the answer is complete, the query is
+     * Sends a query as soon as the client is logged on. If the connection is lost before the response is complete, the query is
      * repeated.
      */
     public void query(final Query query) {

@@ -43,7 +43,7 @@ import io.bourse.trading.ResultCode;
  */
 public interface TradingListener {
     /** The client has logged on, for the first time or again, and accepts requests. Missed reports follow. */
-    default void onLoggedOn(final LogonAckDecoder answer) {
+    default void onLoggedOn(final LogonAckDecoder response) {
     }
 
     /**
@@ -144,16 +144,16 @@ public interface TradingListener {
     default void onRequestNotExecuted(final long request, final ResultCode code, final int retryAfterMs) {
     }
 
-    /** An open order, in answer to {@link Query#OPEN_ORDERS}. */
+    /** An open order, in response to {@link Query#OPEN_ORDERS}. */
     default void onOpenOrder(final OpenOrderDecoder order) {
     }
 
-    /** A balance, in answer to {@link Query#BALANCES}. */
+    /** A balance, in response to {@link Query#BALANCES}. */
     default void onBalance(final BalanceDecoder balance) {
     }
 
     /**
-     * An instrument, in answer to {@link Query#INSTRUMENTS}. The decimal price is
+     * An instrument, in response to {@link Query#INSTRUMENTS}. The decimal price is
      * {@code price x tickSize / 10^quoteDecimals}, and the decimal quantity is {@code quantity x lotSize / 10^baseDecimals}.
      */
     default void onInstrument(final InstrumentDecoder instrument) {
@@ -178,10 +178,10 @@ public interface TradingListener {
     /**
      * A query is complete.
      *
-     * @param answer {@code code} is 0 if all answers were sent before this message; {@code newestReport} is the newest report
-     *               that the answers include
+     * @param response {@code code} is 0 if all responses were sent before this message; {@code newestReport} is the newest report
+     *               that the responses include
      */
-    default void onQueryDone(final Query query, final QueryDoneDecoder answer) {
+    default void onQueryDone(final Query query, final QueryDoneDecoder response) {
     }
 
     /**

@@ -85,17 +85,17 @@ final class TradingSession {
         }
     }
 
-    void onLoggedOn(final LogonAckDecoder answer) throws IOException {
-        if (answer.actingVersion() < GATEWAY_VERSION_MIN) {
+    void onLoggedOn(final LogonAckDecoder response) throws IOException {
+        if (response.actingVersion() < GATEWAY_VERSION_MIN) {
             throw new IOException("it is older than release 0.12: upgrade it, or use the client of its release");
         }
         // Requests of an earlier run of this program may still be in transit. Their numbers are skipped.
         nextRequest = nextRequest == 0 ?
-            answer.lastRequest() + 1 + TradingClient.UNANSWERED_MAX + TradingClient.WITHDRAWAL_RESERVE :
-            Math.max(nextRequest, answer.lastRequest() + 1);
+            response.lastRequest() + 1 + TradingClient.UNANSWERED_MAX + TradingClient.WITHDRAWAL_RESERVE :
+            Math.max(nextRequest, response.lastRequest() + 1);
         // During a move, the former connection has delivered reports after the Logon was sent.
-        nextReport = Math.max(nextReport, answer.nextReport());
-        repeatedRequest = unanswered.sendAgain(channel, answer.lastRequest());
+        nextReport = Math.max(nextReport, response.nextReport());
+        repeatedRequest = unanswered.sendAgain(channel, response.lastRequest());
         subscriptions.onLoggedOn();
         queriesWanted |= queriesRepeated;
         if (queryInFlight != null) {

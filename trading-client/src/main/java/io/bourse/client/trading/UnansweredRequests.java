@@ -8,7 +8,7 @@ final class UnansweredRequests {
     /** Returned by {@link #oldest} if there is no unanswered request. */
     static final long NONE = Long.MAX_VALUE;
 
-    private static final long ANSWERED = 0;
+    private static final long DONE = 0;
 
     /** Twice as long as needed, so that frames are seldom moved to the front. */
     private final byte[] bytes;
@@ -74,8 +74,8 @@ final class UnansweredRequests {
         for (int i = 0; i < count; i++) {
             final int slot = slot(i);
             if (numbers[slot] == number) {
-                numbers[slot] = ANSWERED;
-                while (count > 0 && numbers[head] == ANSWERED) {
+                numbers[slot] = DONE;
+                while (count > 0 && numbers[head] == DONE) {
                     head = slot(1);
                     count--;
                 }

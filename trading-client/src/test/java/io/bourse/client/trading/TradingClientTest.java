@@ -42,7 +42,7 @@ class TradingClientTest {
     private final List<String> told = new ArrayList<>();
     private final TradingListener listener = new TradingListener() {
         @Override
-        public void onLoggedOn(final LogonAckDecoder answer) {
+        public void onLoggedOn(final LogonAckDecoder response) {
             told.add("logged on");
         }
 
@@ -72,7 +72,7 @@ class TradingClientTest {
         }
 
         @Override
-        public void onQueryDone(final Query query, final QueryDoneDecoder answer) {
+        public void onQueryDone(final Query query, final QueryDoneDecoder response) {
             told.add("answered " + query);
         }
     };

@@ -34,7 +34,7 @@ import static io.bourse.gateway.business.listings.ListingFields.effectiveNs;
 import static io.bourse.gateway.business.listings.ListingFields.instrumentState;
 import static io.bourse.gateway.business.listings.ListingFields.makerFeePpm;
 import static io.bourse.gateway.business.listings.ListingFields.symbol;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
 import static io.bourse.gateway.transport.request.RequestErrors.awaitOk;
@@ -94,9 +94,9 @@ public final class AdminResource {
             bounds.check(parameters.text("max_price") != null);
             bounds.checkReference(definition.band().referencePriceTicks());
         }
-        final Changed answer = done(outcome, "Defined Market", symbol);
+        final Changed response = done(outcome, "Defined Market", symbol);
         catalogue.awaitInstrument(outcome.instrumentId());
-        return answer;
+        return response;
     }
 
     private Changed removeMarket(final HttpCall call) {
@@ -106,9 +106,9 @@ public final class AdminResource {
             throw TradingCode.INVALID_STATE.error(
                 "Only a market that has never accepted an order can be removed; set the state DELISTED.");
         }
-        final Changed answer = done(outcome, "Removed Market", instrument.symbol());
+        final Changed response = done(outcome, "Removed Market", instrument.symbol());
         catalogue.removeInstrument(instrument.instrumentId());
-        return answer;
+        return response;
     }
 
     private Changed changeState(final HttpCall call) {

@@ -17,8 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
 
 /** Approvals of large withdrawals by two operators. Custodians see a withdrawal only after both. */

@@ -21,7 +21,7 @@ import io.bourse.wire.PackedAscii;
 import java.math.BigDecimal;
 import java.util.List;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 

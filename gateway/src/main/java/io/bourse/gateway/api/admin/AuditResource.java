@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import static io.bourse.gateway.transport.http.Answering.many;
+import static io.bourse.gateway.transport.http.Responder.many;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 
 /** The audit log, for operators. */

@@ -8,12 +8,12 @@ import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.ShownOrder;
 import io.bourse.gateway.api.rest.StatementResource;
 import io.bourse.gateway.api.rest.UserLookup;
-import io.bourse.gateway.api.rest.WalletAnswers;
+import io.bourse.gateway.api.rest.WalletResponses;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.identity.Principal;
 import io.bourse.gateway.transport.request.Field;
@@ -74,12 +74,12 @@ public final class BackOfficeResource {
             api.stream().filter(route -> "GET".equals(route.method()) && OF_CUSTOMER.matcher(route.path()).matches())
                 .map(this::asCustomer),
             Stream.of(
-                Route.get("/overview/orders", INSPECT, call -> HttpAnswer.ok(order(call)), Field.id("order_id")),
-                Route.get("/overview/payments", INSPECT, call -> HttpAnswer.ok(payments())),
-                Route.get("/overview/bank-batches", INSPECT, call -> HttpAnswer.ok(bankBatches())),
-                Route.get("/overview/report", INSPECT, call -> HttpAnswer.ok(report(call)), market, Field.integer("from_time"),
+                Route.get("/overview/orders", INSPECT, call -> HttpResponse.ok(order(call)), Field.id("order_id")),
+                Route.get("/overview/payments", INSPECT, call -> HttpResponse.ok(payments())),
+                Route.get("/overview/bank-batches", INSPECT, call -> HttpResponse.ok(bankBatches())),
+                Route.get("/overview/report", INSPECT, call -> HttpResponse.ok(report(call)), market, Field.integer("from_time"),
                     before),
-                Route.get("/overview/pairs", INSPECT, call -> HttpAnswer.ok(pairs(call)), market, before))).toList();
+                Route.get("/overview/pairs", INSPECT, call -> HttpResponse.ok(pairs(call)), market, before))).toList();
     }
 
     private Route asCustomer(final Route route) {
@@ -102,12 +102,12 @@ public final class BackOfficeResource {
 
     private Payments payments() {
         readYourWrites.awaitAll();
-        final Function<Boolean, List<Owned<WalletAnswers.Payout>>> payouts = areOpen -> owned(
+        final Function<Boolean, List<Owned<WalletResponses.Payout>>> payouts = areOpen -> owned(
             overview.wallets().payouts(areOpen, ROWS_MAX), Row.Payout::accountId,
-            row -> WalletAnswers.Payout.of(catalogue.asset(row.asset()), row));
+            row -> WalletResponses.Payout.of(catalogue.asset(row.asset()), row));
         return new Payments(
             owned(overview.wallets().openDeposits(ROWS_MAX), Row.Deposit::accountId,
-                row -> WalletAnswers.Deposit.of(catalogue.asset(row.asset()), row)),
+                row -> WalletResponses.Deposit.of(catalogue.asset(row.asset()), row)),
             owned(overview.credits(ROWS_MAX), TransferRow::accountId, row -> {
                 final Asset asset = catalogue.requiredAsset(row.assetId());
                 return new Credit(row.idempotencyId(), asset.symbol(), asset.amountText(row.amount()),
@@ -184,9 +184,9 @@ public final class BackOfficeResource {
     }
 
     record Payments(
-        List<Owned<WalletAnswers.Deposit>> openDeposits, List<Owned<Credit>> credits,
-        List<Owned<WalletAnswers.Payout>> openPayouts,
-        List<Owned<WalletAnswers.Payout>> endedPayouts) {
+        List<Owned<WalletResponses.Deposit>> openDeposits, List<Owned<Credit>> credits,
+        List<Owned<WalletResponses.Payout>> openPayouts,
+        List<Owned<WalletResponses.Payout>> endedPayouts) {
     }
 
     /** The liabilities are those at the end of the day, and at its start. */

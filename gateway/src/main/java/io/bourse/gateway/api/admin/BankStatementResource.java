@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.CUSTODY;
 
 /** Stores the bookings of a bank statement. The route for deposits then credits each, once. */

@@ -27,8 +27,8 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
 

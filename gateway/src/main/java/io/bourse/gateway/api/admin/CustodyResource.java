@@ -34,8 +34,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.CUSTODY;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;

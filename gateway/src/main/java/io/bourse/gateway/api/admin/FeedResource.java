@@ -2,9 +2,9 @@ package io.bourse.gateway.api.admin;
 
 import io.bourse.gateway.trading.feed.EventFeed;
 import io.bourse.gateway.trading.feed.FeedEvent;
-import io.bourse.gateway.transport.http.Answering;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.HttpResponse;
+import io.bourse.gateway.transport.http.Responder;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.Parameters;
@@ -29,11 +29,11 @@ public final class FeedResource {
 
     public List<Route> routes() {
         return List.of(Route.get("/api/v1/admin/events", INSPECT,
-            new Answering(EventFeed.Page.class, Answering.Form.OBJECT, this::page), Field.text("cursor"),
+            new Responder(EventFeed.Page.class, Responder.Form.OBJECT, this::page), Field.text("cursor"),
             Field.text("event_types"), Field.integer("limit"), Field.integer("wait_ms")));
     }
 
-    private HttpAnswer page(final HttpCall call) {
+    private HttpResponse page(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final long waitMs = parameters.number("wait_ms", 0);
         if (waitMs > EventFeed.WAIT_MS_MAX) {
@@ -41,7 +41,7 @@ public final class FeedResource {
         }
         final String owner = Objects.requireNonNullElse(call.principal().apiKey(), call.principal().userId());
         return feed.read(new EventFeed.Query(owner, parameters.text("cursor"), types(parameters.text("event_types")),
-            parameters.count("limit", PAGE_EVENTS, EventFeed.PAGE_EVENTS_MAX), waitMs), HttpAnswer::ok).join();
+            parameters.count("limit", PAGE_EVENTS, EventFeed.PAGE_EVENTS_MAX), waitMs), HttpResponse::ok).join();
     }
 
     private static Set<FeedEvent.Type> types(final String text) {

@@ -25,7 +25,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 
 /** The route with which feeders report index prices. */
 public final class IndexResource {

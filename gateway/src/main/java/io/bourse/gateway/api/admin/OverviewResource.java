@@ -17,8 +17,8 @@ import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Field;
@@ -78,38 +78,38 @@ public final class OverviewResource {
 
     public List<Route> routes() {
         return List.of(
-            Route.get("/overview/role", INSPECT, call -> HttpAnswer.ok(
+            Route.get("/overview/role", INSPECT, call -> HttpResponse.ok(
                 Json.object("role", call.principal().user().role(), "scopes", call.principal().scopes()))),
             Route.get("/overview/cluster", INSPECT, this::cluster),
             Route.get("/overview/sign-ups", INSPECT, _ ->
-                HttpAnswer.ok(Json.object("today", overview.signUpsSince(Instant.now().truncatedTo(ChronoUnit.DAYS))))),
+                HttpResponse.ok(Json.object("today", overview.signUpsSince(Instant.now().truncatedTo(ChronoUnit.DAYS))))),
             Route.get("/overview/sessions", INSPECT, this::sessions),
             Route.get("/overview/fees", INSPECT, this::fees),
             Route.get("/overview/users", INSPECT, this::users, Field.text("search"), Field.id("before")),
             Route.get("/overview/users/{id}", INSPECT, this::user),
             Route.get("/overview/withdrawals", INSPECT, call ->
-                HttpAnswer.ok(Json.object("to_approve", withdrawals(true), "to_pay", withdrawals(false)))),
+                HttpResponse.ok(Json.object("to_approve", withdrawals(true), "to_pay", withdrawals(false)))),
             Route.get("/overview/operators", INSPECT, this::operators));
     }
 
-    private HttpAnswer cluster(final HttpCall call) {
-        final Map<String, Object> answer = Json.object("health", status.health(call).json());
-        answer.putAll(survey.get());
-        return HttpAnswer.ok(answer);
+    private HttpResponse cluster(final HttpCall call) {
+        final Map<String, Object> response = Json.object("health", status.health(call).json());
+        response.putAll(survey.get());
+        return HttpResponse.ok(response);
     }
 
-    private HttpAnswer sessions(final HttpCall call) {
+    private HttpResponse sessions(final HttpCall call) {
         readYourWrites.awaitAll();
-        return HttpAnswer.ok(Json.object("gateway", cluster.gatewayId(), "connections", connections.apply(ROWS_MAX),
+        return HttpResponse.ok(Json.object("gateway", cluster.gatewayId(), "connections", connections.apply(ROWS_MAX),
             "log_ins", overview.logIns(ROWS_MAX).stream().map(each -> text(each.person(), each.session())).toList()));
     }
 
-    private HttpAnswer fees(final HttpCall call) {
-        return HttpAnswer.ok(overview.feeTiers().stream().map(row -> Json.object("symbol", row.symbol(), "fee_tier", row.tier(),
+    private HttpResponse fees(final HttpCall call) {
+        return HttpResponse.ok(overview.feeTiers().stream().map(row -> Json.object("symbol", row.symbol(), "fee_tier", row.tier(),
             "maker_fee_ppm", row.makerFeePpm(), "taker_fee_ppm", row.takerFeePpm())).toList());
     }
 
-    private HttpAnswer users(final HttpCall call) {
+    private HttpResponse users(final HttpCall call) {
         final String search = call.parameters().text("search");
         if (search != null && search.chars().anyMatch(Character::isISOControl)) {
             throw AccountCode.BAD_USERNAME.error("The search must not contain control characters.");
@@ -118,14 +118,14 @@ public final class OverviewResource {
         final String wanted = search == null ? null : PersonalReference.candidates(search).stream()
             .filter(each -> each.text().equals(Iban.plain(search))).map(each -> Long.toString(each.accountId())).findFirst()
             .orElse(search);
-        return HttpAnswer.ok(overview.traders(wanted, OrdersResource.id(call, "before", Long.MAX_VALUE), ROWS_MAX).stream()
+        return HttpResponse.ok(overview.traders(wanted, OrdersResource.id(call, "before", Long.MAX_VALUE), ROWS_MAX).stream()
             .map(OverviewResource::text).toList());
     }
 
-    private HttpAnswer user(final HttpCall call) {
+    private HttpResponse user(final HttpCall call) {
         final Users.User user = UserLookup.byId(users, UserLookup.id(call.parameters().required("id")));
         final Person person = new Person(user.userId(), user.username(), user.accountId(), user.blocked(), user.tradingBlocked());
-        return HttpAnswer.ok(new Details(text(person),
+        return HttpResponse.ok(new Details(text(person),
             history.accountSettings(user.accountId()).map(it -> new Settings(
                 it.feeTier(), Long.toString(it.tradeGroup()), it.maxOpenOrders(), Long.toString(it.maxOpenNotional())))
                 .orElse(null),
@@ -148,8 +148,8 @@ public final class OverviewResource {
             approvers.getOrDefault(row.withdrawalId(), List.of()))).toList();
     }
 
-    private HttpAnswer operators(final HttpCall call) {
-        return HttpAnswer.ok(users.operators().list().stream().map(each -> Json.object(
+    private HttpResponse operators(final HttpCall call) {
+        return HttpResponse.ok(users.operators().list().stream().map(each -> Json.object(
             "user_id", each.userId(), "username", each.username(), "role", each.role(), "has_password", each.hasPassword(),
             "has_second_factor", users.secondFactors().isSet(each.userId()), "keys", users.apiKeys()
                 .keys(each.userId()).size())).toList());

@@ -16,8 +16,8 @@ import io.bourse.client.perpetual.PerpetualTerm;
 import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.derivatives.Safeguards;
 import io.bourse.gateway.api.rest.Done;
-import io.bourse.gateway.api.rest.FuturesAnswers;
 import io.bourse.gateway.api.rest.FuturesResource;
+import io.bourse.gateway.api.rest.FuturesResponses;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.listings.ListingFields;
@@ -44,7 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
 
@@ -163,7 +163,7 @@ public final class PerpetualAdminResource {
             final Perpetual.Observation last = market.sources().get(i);
             return new Source(i + 1, it.priceText(last.priceTicks()), TimeUnit.NANOSECONDS.toMillis(last.timeNs()));
         }).toList();
-        return new Risk(FuturesAnswers.Market.of(it, controlled), market.mark().holderCount(), it.quantityText(fund.lots()),
+        return new Risk(FuturesResponses.Market.of(it, controlled), market.mark().holderCount(), it.quantityText(fund.lots()),
             fund.isInDeficit(), sources,
             it.quoteText(controlled.backstops().stream().mapToLong(PerpetualControls.Backstop::notionalMax).sum()));
     }
@@ -191,7 +191,7 @@ public final class PerpetualAdminResource {
     }
 
     record Risk(
-        @JsonUnwrapped FuturesAnswers.Market market, int holderCount, String fundQuantity, boolean isInDeficit,
+        @JsonUnwrapped FuturesResponses.Market market, int holderCount, String fundQuantity, boolean isInDeficit,
         List<Source> sources, String backstopNotional) {
     }
 

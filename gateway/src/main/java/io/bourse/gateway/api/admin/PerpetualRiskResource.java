@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import static io.bourse.gateway.transport.http.Answering.many;
+import static io.bourse.gateway.transport.http.Responder.many;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 
 /** The operator's analyses of perpetuals. They read PostgreSQL, so they cost the members nothing. */

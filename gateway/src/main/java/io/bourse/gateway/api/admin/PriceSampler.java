@@ -21,7 +21,7 @@ final class PriceSampler {
     private long minute;
     private int countOfMinute;
 
-    /** Who reports a source from where, and what the members have answered. */
+    /** Who reports a source from where, and how the members have responded. */
     record Feed(AuditLog.Actor actor, int instrumentId, int source, ResultCode outcome) {
     }
 

@@ -21,8 +21,8 @@ import java.util.List;
 
 import static io.bourse.gateway.api.admin.WalletResource.PATH;
 import static io.bourse.gateway.api.admin.WalletResource.network;
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.CUSTODY;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;

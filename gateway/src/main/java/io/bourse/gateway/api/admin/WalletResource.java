@@ -13,8 +13,8 @@ import io.bourse.gateway.api.rest.Done;
 import io.bourse.gateway.api.rest.NetworkResource;
 import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.UserLookup;
-import io.bourse.gateway.api.rest.WalletAnswers.Network;
-import io.bourse.gateway.api.rest.WalletAnswers.Payout;
+import io.bourse.gateway.api.rest.WalletResponses.Network;
+import io.bourse.gateway.api.rest.WalletResponses.Payout;
 import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.custody.AddressFormat;
 import io.bourse.gateway.business.custody.AssetTerms;
@@ -40,8 +40,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.CUSTODY;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 
@@ -155,7 +155,7 @@ public final class WalletResource {
             .map(row -> new Address(row.number(), row.address(), Objects.toString(row.userId(), null))).toList();
     }
 
-    /** The account of a reversed deposit is frozen before the answer, so a wallet that has none sends it again. */
+    /** The account of a reversed deposit is frozen before the response, so a wallet that has none sends it again. */
     private Noted deposit(final HttpCall call) {
         final Parameters it = call.parameters();
         final Asset asset = asset(call);

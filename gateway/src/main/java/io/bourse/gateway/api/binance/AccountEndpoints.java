@@ -12,7 +12,7 @@ import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.identity.Authenticator;
 import io.bourse.gateway.transport.identity.Principal;
 import io.bourse.gateway.transport.request.AccessCode;
@@ -58,21 +58,21 @@ public final class AccountEndpoints {
         endpoints.put("GET /api/v3/account/commission", new Endpoint(20, Scope.READ, this::commission));
         endpoints.put("GET /api/v3/myFilters", new Endpoint(40, Scope.READ, this::filters));
         endpoints.put("POST /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, call ->
-            HttpAnswer.ok(Json.object("listenKey", authenticator.newListenKey(call.apiKey())))));
+            HttpResponse.ok(Json.object("listenKey", authenticator.newListenKey(call.apiKey())))));
         endpoints.put("PUT /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, call -> {
             listener(call);
             authenticator.extendListenKey(call.form().required("listenKey"));
-            return HttpAnswer.ok(Map.of());
+            return HttpResponse.ok(Map.of());
         }));
         endpoints.put("DELETE /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, this::endListenKey));
         endpoints.put("GET /sapi/v1/system/status",
-            new Endpoint(1, null, call -> HttpAnswer.ok(Json.object("status", 0, "msg", "normal"))));
+            new Endpoint(1, null, call -> HttpResponse.ok(Json.object("status", 0, "msg", "normal"))));
         endpoints.put("GET /sapi/v1/asset/tradeFee", new Endpoint(1, Scope.READ, this::fees));
         endpoints.put("GET /sapi/v1/asset/assetDetail", new Endpoint(1, Scope.READ, this::assetDetail));
         endpoints.put("GET /sapi/v1/capital/config/getall", new Endpoint(10, Scope.READ, this::assets));
         // Clients request the margin pairs when they load the markets; there are none.
         for (final String pairs : List.of("margin/allPairs", "margin/isolated/allPairs")) {
-            endpoints.put("GET /sapi/v1/" + pairs, new Endpoint(1, Scope.READ, call -> HttpAnswer.ok(List.of())));
+            endpoints.put("GET /sapi/v1/" + pairs, new Endpoint(1, Scope.READ, call -> HttpResponse.ok(List.of())));
         }
     }
 
@@ -85,27 +85,27 @@ public final class AccountEndpoints {
         return owner;
     }
 
-    private HttpAnswer endListenKey(final Call call) {
+    private HttpResponse endListenKey(final Call call) {
         authenticator.endListenKeys(listener(call).apiKey());
-        return HttpAnswer.ok(Map.of());
+        return HttpResponse.ok(Map.of());
     }
 
     /** The filters of a market with the caller's own limit of open orders. */
-    private HttpAnswer filters(final Call call) {
+    private HttpResponse filters(final Call call) {
         final Instrument instrument = call.instrument(catalogue);
         readYourWrites.awaitAccount(call.accountId());
         final int ordersMax = history.accountSettings(call.accountId()).map(History.AccountSettings::maxOpenOrders)
             .filter(own -> own > 0 && own < OPEN_ORDERS_MAX).orElse(OPEN_ORDERS_MAX);
-        return HttpAnswer.ok(Json.object(
+        return HttpResponse.ok(Json.object(
             "exchangeFilters", List.of(Json.object("filterType", "EXCHANGE_MAX_NUM_ORDERS", "maxNumOrders", ordersMax)),
             "symbolFilters", MarketEndpoints.filters(instrument, ordersMax), "assetFilters", List.of()));
     }
 
-    private HttpAnswer commission(final Call call) {
+    private HttpResponse commission(final Call call) {
         final Instrument instrument = call.instrument(catalogue);
-        final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument));
-        answer.putAll(commission(history, readYourWrites, call, instrument, ""));
-        return HttpAnswer.ok(answer);
+        final Map<String, Object> response = Json.object("symbol", MarketEndpoints.symbol(instrument));
+        response.putAll(commission(history, readYourWrites, call, instrument, ""));
+        return HttpResponse.ok(response);
     }
 
     /** The caller's rates in a market. The names of the three kinds of commission end with the suffix. */
@@ -131,17 +131,17 @@ public final class AccountEndpoints {
         return Json.object("maker", rate(rates.makerPpm()), "taker", rate(rates.takerPpm()), "buyer", "0", "seller", "0");
     }
 
-    private HttpAnswer fees(final Call call) {
+    private HttpResponse fees(final Call call) {
         final List<Instrument> instruments = MarketEndpoints.instruments(catalogue, call);
         readYourWrites.awaitAccount(call.accountId());
         final Function<Instrument, FeeRates> rates = feeRates(history, call);
-        return HttpAnswer.ok(instruments.stream().map(instrument -> Json.object("symbol", MarketEndpoints.symbol(instrument),
+        return HttpResponse.ok(instruments.stream().map(instrument -> Json.object("symbol", MarketEndpoints.symbol(instrument),
             "makerCommission", rate(rates.apply(instrument).makerPpm()),
             "takerCommission", rate(rates.apply(instrument).takerPpm()))).toList());
     }
 
     /** The format has room for one network: it is the first. */
-    private HttpAnswer assetDetail(final Call call) {
+    private HttpResponse assetDetail(final Call call) {
         final Map<String, Object> details = new LinkedHashMap<>();
         final NetworkTerms networks = NetworkTerms.read(registry);
         final String wanted = call.form().text("asset");
@@ -152,10 +152,10 @@ public final class AccountEndpoints {
                 "minWithdrawAmount", Spelling.amount(asset, first.map(Row.Network::minWithdrawal).orElse(1L)),
                 "withdrawFee", first.map(each -> Spelling.amount(asset, each.withdrawalFee())).orElse("0")));
         }
-        return HttpAnswer.ok(details);
+        return HttpResponse.ok(details);
     }
 
-    private HttpAnswer account(final Call call) {
+    private HttpResponse account(final Call call) {
         final boolean isWithoutZeros = call.form().flag("omitZeroBalances", false);
         final Balances balances = balances(call);
         final List<Map<String, Object>> texts = new ArrayList<>();
@@ -166,13 +166,13 @@ public final class AccountEndpoints {
                     "locked", Spelling.amount(asset, balance.locked())));
             }
         }
-        // Rates differ by market, but this answer has a single rate for all: the highest.
+        // Rates differ by market, but this response has a single rate for all: the highest.
         final List<FeeRates> rates = catalogue.instruments().stream().map(feeRates(history, call)).toList();
         final int makerPpm = rates.stream().mapToInt(FeeRates::makerPpm).max().orElse(0);
         final int takerPpm = rates.stream().mapToInt(FeeRates::takerPpm).max().orElse(0);
         final boolean isActive = !call.principal().user().blocked();
         final Row.Level level = call.principal().user().level();
-        return HttpAnswer.ok(Json.object(
+        return HttpResponse.ok(Json.object(
             "makerCommission", makerPpm / 100, "takerCommission", takerPpm / 100,
             "buyerCommission", 0, "sellerCommission", 0,
             "commissionRates", text(new FeeRates(makerPpm, takerPpm)),
@@ -185,10 +185,10 @@ public final class AccountEndpoints {
             "permissions", List.of("SPOT"), "uid", call.accountId()));
     }
 
-    private HttpAnswer assets(final Call call) {
+    private HttpResponse assets(final Call call) {
         final Balances balances = balances(call);
         final NetworkTerms networks = NetworkTerms.read(registry);
-        return HttpAnswer.ok(catalogue.assets().stream().map(asset -> {
+        return HttpResponse.ok(catalogue.assets().stream().map(asset -> {
             final Balance balance = balances.of(asset.assetId());
             return Json.object("coin", asset.symbol(), "name", asset.symbol(), "depositAllEnable", true,
                 "withdrawAllEnable", true, "free", Spelling.amount(asset, balance.available()),

@@ -2,7 +2,7 @@ package io.bourse.gateway.api.binance;
 
 import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.ClientSessions;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.identity.Authenticator;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestCode;
@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * {@code /ws-api/v3}: the requests of {@code /api/v3} as messages {@code {"id":..,"method":..,"params":{..}}}, answered with
+ * {@code /ws-api/v3}: the requests of {@code /api/v3} as messages {@code {"id":..,"method":..,"params":{..}}}, whose response is
  * {@code status} and {@code result} or {@code error}. Also the login of a connection, and the events of its user.
  */
 public final class ApiCommands extends SessionCommands {
@@ -77,34 +77,34 @@ public final class ApiCommands extends SessionCommands {
             execute(method,
                 new SocketRequest(method, Form.of(fields), login, cancelOnDisconnect, client.address(), client.network()), id);
         } catch (final RequestError error) {
-            reply(id, CompatibleApi.errorAnswer(error), true);
+            reply(id, CompatibleApi.errorResponse(error), true);
         }
     }
 
     private void execute(final String method, final SocketRequest request, final Object id) {
         switch (method) {
-            case "session.logon" -> answerAfter(id, request, api.logIn(request, Scope.READ), found -> {
+            case "session.logon" -> respondAfter(id, request, api.logIn(request, Scope.READ), found -> {
                 login = found;
-                return HttpAnswer.ok(status());
+                return HttpResponse.ok(status());
             });
             case "session.cancelOnDisconnect" -> cancelOnDisconnect(id, request);
-            case "session.status" -> reply(id, HttpAnswer.ok(status()), true);
+            case "session.status" -> reply(id, HttpResponse.ok(status()), true);
             case "session.logout" -> {
                 login = null;
                 final List<String> ended = unsubscribe(ofLogin);
-                reply(id, HttpAnswer.ok(status()), true);
+                reply(id, HttpResponse.ok(status()), true);
                 tellEnd(ended);
             }
-            case "session.subscriptions" -> reply(id, HttpAnswer.ok(session().subscriptions().stream()
+            case "session.subscriptions" -> reply(id, HttpResponse.ok(session().subscriptions().stream()
                 .map(name -> Json.object("subscriptionId", Integer.parseInt(name))).toList()), true);
             case "userDataStream.subscribe", "userDataStream.subscribe.signature" -> subscribe(id, request);
             case "userDataStream.unsubscribe" -> {
                 final String one = request.text("subscriptionId");
                 final List<String> ended = unsubscribe(one == null ? session().subscriptions() : Set.of(one));
-                reply(id, HttpAnswer.ok(Map.of()), true);
+                reply(id, HttpResponse.ok(Map.of()), true);
                 tellEnd(ended);
             }
-            default -> answerAfter(id, request, api.answer(request, product()), Function.identity());
+            default -> respondAfter(id, request, api.respond(request, product()), Function.identity());
         }
     }
 
@@ -127,9 +127,9 @@ public final class ApiCommands extends SessionCommands {
         }
         final CompletableFuture<CancelOnDisconnect> opened = api.logIn(request, Scope.TRADE)
             .thenCompose(found -> new CancelOnDisconnect(clients, session(), found, request.form()).open());
-        answerAfter(id, request, opened, session -> {
+        respondAfter(id, request, opened, session -> {
             cancelOnDisconnect = session;
-            return HttpAnswer.ok(Json.object("cancelOnDisconnect", true, "gracePeriod", session.graceMs()));
+            return HttpResponse.ok(Json.object("cancelOnDisconnect", true, "gracePeriod", session.graceMs()));
         });
     }
 
@@ -138,13 +138,13 @@ public final class ApiCommands extends SessionCommands {
             throw RequestCode.TOO_MANY_SUBSCRIPTIONS.error("This connection has too many subscriptions.");
         }
         final String name = Integer.toString(subscriptionCount);
-        // Forgets those that have failed or ended. The next message is executed only after this one is answered.
+        // Forgets those that have failed or ended. The next message is executed only after this one gets its response.
         accountIds.keySet().retainAll(session().subscriptions());
         ofLogin.retainAll(session().subscriptions());
         if (request.text("signature") == null) {
             ofLogin.add(name);
         }
-        final CompletableFuture<HttpAnswer> subscribed = api.logIn(request, Scope.READ).thenCompose(found -> {
+        final CompletableFuture<HttpResponse> subscribed = api.logIn(request, Scope.READ).thenCompose(found -> {
             if (accountIds.containsValue(found.principal().accountId())) {
                 throw RequestCode.ALREADY_SUBSCRIBED.error("User Data Stream subscription already active.");
             }
@@ -152,9 +152,9 @@ public final class ApiCommands extends SessionCommands {
             return accountEvents.subscribe(found.principal().accountId(), new AccountReader(product(), session(), name,
                 event -> Update.ofSubscription(name, event), () -> authenticator.submit(
                     client.address(), () -> authenticator.key(found.apiKey(), client.address()))));
-        }).thenApply(nothing -> HttpAnswer.ok(Json.object("subscriptionId", Integer.parseInt(name))));
+        }).thenApply(nothing -> HttpResponse.ok(Json.object("subscriptionId", Integer.parseInt(name))));
         subscriptionCount++;
-        answerAfter(id, request, subscribed, Function.identity());
+        respondAfter(id, request, subscribed, Function.identity());
     }
 
     /** Returns the subscriptions that existed. */
@@ -169,12 +169,13 @@ public final class ApiCommands extends SessionCommands {
             "event", Json.object("e", "eventStreamTerminated", "E", System.currentTimeMillis()))));
     }
 
-    private <T> void answerAfter(
-        final Object id, final SocketRequest request, final CompletableFuture<T> future, final Function<T, HttpAnswer> answer) {
+    private <T> void respondAfter(
+        final Object id, final SocketRequest request, final CompletableFuture<T> future, final Function<T,
+            HttpResponse> response) {
         final boolean hasLimits = request.text("returnRateLimits") == null ? client.wantsRateLimits() :
             !"false".equalsIgnoreCase(request.text("returnRateLimits"));
         await(future, (found, failure) ->
-            reply(id, failure == null ? answer.apply(found) : CompatibleApi.errorAnswer(failure), hasLimits));
+            reply(id, failure == null ? response.apply(found) : CompatibleApi.errorResponse(failure), hasLimits));
     }
 
     private Map<String, Object> status() {
@@ -185,15 +186,15 @@ public final class ApiCommands extends SessionCommands {
             "userDataStream", !session().subscriptions().isEmpty());
     }
 
-    private void reply(final Object id, final HttpAnswer answer, final boolean hasLimits) {
-        final Map<String, Object> reply = Json.object("id", id, "status", answer.status(),
-            answer.status() == 200 ? "result" : "error", Json.raw(new String(answer.body(), StandardCharsets.UTF_8)));
-        final List<Object> limits = LimitTexts.of(answer.headers());
+    private void reply(final Object id, final HttpResponse response, final boolean hasLimits) {
+        final Map<String, Object> reply = Json.object("id", id, "status", response.status(),
+            response.status() == 200 ? "result" : "error", Json.raw(new String(response.body(), StandardCharsets.UTF_8)));
+        final List<Object> limits = LimitTexts.of(response.headers());
         if (hasLimits && !limits.isEmpty()) {
             reply.put("rateLimits", limits);
         }
-        putTime(reply, "deadline", answer.headers().get(ErrorCodes.DEADLINE_HEADER));
-        putTime(reply, "asOf", answer.headers().get(ErrorCodes.AS_OF_HEADER));
+        putTime(reply, "deadline", response.headers().get(ErrorCodes.DEADLINE_HEADER));
+        putTime(reply, "asOf", response.headers().get(ErrorCodes.AS_OF_HEADER));
         session().reply(reply);
     }
 

@@ -16,7 +16,7 @@ import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.IdempotencyIds;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.identity.Access;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Json;
@@ -73,22 +73,22 @@ public final class CapitalEndpoints {
             "busy", false)).toList();
     }
 
-    private HttpAnswer address(final Call call) {
+    private HttpResponse address(final Call call) {
         final Asset asset = asset(call.form().required("coin"));
-        return HttpAnswer.ok(Json.object("coin", asset.symbol(), "tag", "", "url", "",
+        return HttpResponse.ok(Json.object("coin", asset.symbol(), "tag", "", "url", "",
             "address", custody.depositAddress(call.principal(), asset, call.form().text("network")).address()));
     }
 
-    private HttpAnswer deposits(final Call call) {
-        return HttpAnswer.ok(custody.history().deposits(query(call, DEPOSIT_CODES)).stream().map(it -> Json.object(
+    private HttpResponse deposits(final Call call) {
+        return HttpResponse.ok(custody.history().deposits(query(call, DEPOSIT_CODES)).stream().map(it -> Json.object(
             "id", it.reference(), "amount", Spelling.amount(asset(it.asset()), it.amount()), "coin", it.asset(),
             "network", it.network(), "status", DEPOSIT_CODES.get(it.status()), "address", it.address(), "addressTag", "",
             "txId", it.transactionId(), "insertTime", it.seen().toEpochMilli(), "transferType", 0,
             "confirmTimes", Integer.toString(it.confirmations()), "walletType", 0)).toList());
     }
 
-    private HttpAnswer withdrawals(final Call call) {
-        return HttpAnswer.ok(custody.history().payouts(query(call, PAYOUT_CODES)).stream().map(it -> Json.object(
+    private HttpResponse withdrawals(final Call call) {
+        return HttpResponse.ok(custody.history().payouts(query(call, PAYOUT_CODES)).stream().map(it -> Json.object(
             "id", Long.toString(it.withdrawalId()), "amount", Spelling.amount(asset(it.asset()), it.amount() - it.fee()),
             "transactionFee", Spelling.amount(asset(it.asset()), it.fee()), "coin", it.asset(), "network", it.network(),
             "status", PAYOUT_CODES.get(it.status()), "address", it.address(), "addressTag", Objects.toString(it.memo(), ""),
@@ -97,7 +97,7 @@ public final class CapitalEndpoints {
     }
 
     /** Only to an address that the user has saved, like every withdrawal. */
-    private HttpAnswer withdraw(final Call call) {
+    private HttpResponse withdraw(final Call call) {
         final Form form = call.form();
         form.allowOnly(WITHDRAWAL);
         call.principal().check(Access.WITHDRAW);
@@ -118,7 +118,7 @@ public final class CapitalEndpoints {
             : IdempotencyIds.of("withdrawal", userId.toString(), IdempotencyIds.checked("withdrawOrderId", key));
         final Command.Withdraw command =
             new Command.Withdraw(id, userId, asset.assetId(), amount(form, asset), saved.addressId(), false);
-        return HttpAnswer.ok(Json.object("id", Long.toString(custody.debit(call.principal(), asset, command).withdrawalId())));
+        return HttpResponse.ok(Json.object("id", Long.toString(custody.debit(call.principal(), asset, command).withdrawalId())));
     }
 
     private static long amount(final Form form, final Asset asset) {

@@ -2,8 +2,8 @@ package io.bourse.gateway.api.binance;
 
 import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.business.users.Users.Scope;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpLimits;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.RateLimits;
 import io.bourse.gateway.transport.http.RawRequest;
 import io.bourse.gateway.transport.http.RequestMetrics;
@@ -94,10 +94,10 @@ public final class CompatibleApi {
     private final SignedForms signedForms;
     private final RateLimits limits;
 
-    /** Answers a call; may throw {@link RequestError}. */
+    /** Responds to a call; may throw {@link RequestError}. */
     @FunctionalInterface
     interface Handler {
-        HttpAnswer handle(Call call);
+        HttpResponse handle(Call call);
     }
 
     /**
@@ -145,16 +145,16 @@ public final class CompatibleApi {
         return endpoints;
     }
 
-    /** Answers a request within a deadline; null if the path does not belong to this API. Never completes exceptionally. */
-    public CompletableFuture<HttpAnswer> answer(final RawRequest request) {
-        return PATHS.matcher(request.path()).matches() ? answer(request.routeMethod() + ' ' + request.path(),
+    /** Responds to a request within a deadline; null if the path does not belong to this API. Never completes exceptionally. */
+    public CompletableFuture<HttpResponse> respond(final RawRequest request) {
+        return PATHS.matcher(request.path()).matches() ? respond(request.routeMethod() + ' ' + request.path(),
             request.network(), endpoint -> inTimeUnit(request, endpoint)) : null;
     }
 
-    /** Answers a request that was received as a message. Never completes exceptionally. */
-    CompletableFuture<HttpAnswer> answer(final SocketRequest request, final Product product) {
+    /** Responds to a request that was received as a message. Never completes exceptionally. */
+    CompletableFuture<HttpResponse> respond(final SocketRequest request, final Product product) {
         final String name = (product == Product.SPOT ? MESSAGES : FUTURES_MESSAGES).getOrDefault(request.method(), "");
-        return answer(name, request.network(), endpoint -> handle(request, endpoint, name.startsWith("GET ")));
+        return respond(name, request.network(), endpoint -> handle(request, endpoint, name.startsWith("GET ")));
     }
 
     /**
@@ -182,19 +182,19 @@ public final class CompatibleApi {
         return new Login(apiKey, principal, System.currentTimeMillis());
     }
 
-    /** The error answer for a failure. */
-    static HttpAnswer errorAnswer(final Throwable failure) {
-        return ErrorCodes.answer(RequestErrors.of(failure), false, Product.SPOT);
+    /** The error response for a failure. */
+    static HttpResponse errorResponse(final Throwable failure) {
+        return ErrorCodes.response(RequestErrors.of(failure), false, Product.SPOT);
     }
 
-    private HttpAnswer inTimeUnit(final RawRequest request, final Endpoint endpoint) {
+    private HttpResponse inTimeUnit(final RawRequest request, final Endpoint endpoint) {
         final boolean isInMicroseconds = Microseconds.areWanted("X-MBX-TIME-UNIT", request.header("X-MBX-TIME-UNIT"));
-        final HttpAnswer answer = handle(request, endpoint);
-        return !isInMicroseconds ? answer : new HttpAnswer(answer.status(), answer.contentType(),
-            Json.bytes(Microseconds.of(new String(answer.body(), StandardCharsets.UTF_8))), answer.headers());
+        final HttpResponse response = handle(request, endpoint);
+        return !isInMicroseconds ? response : new HttpResponse(response.status(), response.contentType(),
+            Json.bytes(Microseconds.of(new String(response.body(), StandardCharsets.UTF_8))), response.headers());
     }
 
-    private HttpAnswer handle(final RawRequest request, final Endpoint endpoint) {
+    private HttpResponse handle(final RawRequest request, final Endpoint endpoint) {
         final Form form = Form.of(request);
         if (endpoint.scope == null) {
             return endpoint.handler.handle(new Call(form, null, null, request.remoteAddress()));
@@ -212,7 +212,7 @@ public final class CompatibleApi {
         return endpoint.handler.handle(new Call(form, apiKey, principal, request.remoteAddress()));
     }
 
-    private HttpAnswer handle(final SocketRequest request, final Endpoint endpoint, final boolean isSafe) {
+    private HttpResponse handle(final SocketRequest request, final Endpoint endpoint, final boolean isSafe) {
         final Form form = request.form();
         if (endpoint.scope == null) {
             return endpoint.handler.handle(new Call(form, null, null, request.address()));
@@ -230,35 +230,35 @@ public final class CompatibleApi {
             new Call(form, login.apiKey(), login.principal(), request.address(), request.cancelOnDisconnect(), Product.SPOT));
     }
 
-    private CompletableFuture<HttpAnswer> answer(
+    private CompletableFuture<HttpResponse> respond(
         final String name, final String network,
-        final Function<Endpoint, HttpAnswer> handling) {
+        final Function<Endpoint, HttpResponse> handling) {
         final long startNs = System.nanoTime();
         final Endpoint endpoint = endpoints.get(name);
         final String[] words = endpoint == null ? new String[]{"", ""} : name.split(" ");
-        return answer(name, endpoint, network, handling).thenApply(answer -> {
-            RequestMetrics.answered(words[0], words[1], answer.status(), startNs);
-            return answer;
+        return respond(name, endpoint, network, handling).thenApply(response -> {
+            RequestMetrics.onResponse(words[0], words[1], response.status(), startNs);
+            return response;
         });
     }
 
-    private CompletableFuture<HttpAnswer> answer(
+    private CompletableFuture<HttpResponse> respond(
         final String name, final Endpoint endpoint, final String network,
-        final Function<Endpoint, HttpAnswer> handling) {
+        final Function<Endpoint, HttpResponse> handling) {
         final boolean isQuery = name.startsWith("GET ");
         try {
             final long usedWeight = limits.weights().use(work(name, endpoint), network, endpoint == null ? 1 : endpoint.weight);
             if (endpoint == null) {
                 throw RequestCode.NOT_FOUND.error(name.isEmpty() ? "There is no such method." : "There is no " + name + ".");
             }
-            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.ANSWER_DEADLINE_MS));
-            final Supplier<HttpAnswer> inTime = () -> deadline.during(() -> handling.apply(endpoint));
+            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.RESPONSE_DEADLINE_MS));
+            final Supplier<HttpResponse> inTime = () -> deadline.during(() -> handling.apply(endpoint));
             return workers.submit(work(name, endpoint), network,
                     () -> endpoint.scope == Scope.TRADE ? authenticator.inOneTrip(inTime) : inTime.get())
-                .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
-                .handle((answer, failure) ->
-                    failure == null ? answer : failed(name, RequestErrors.of(failure, deadline), failure, isQuery))
-                .thenApply(answer -> answer.with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
+                .orTimeout(HttpLimits.RESPONSE_DEADLINE_MS, TimeUnit.MILLISECONDS)
+                .handle((response, failure) ->
+                    failure == null ? response : failed(name, RequestErrors.of(failure, deadline), failure, isQuery))
+                .thenApply(response -> response.with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException failure) {
             return CompletableFuture.completedFuture(failed(name, RequestErrors.of(failure), failure, isQuery));
         }
@@ -275,15 +275,15 @@ public final class CompatibleApi {
         return Cancels.includesHttp(methodAndPath[0], methodAndPath[1], new byte[0]) ? Work.CANCEL : Work.ORDER;
     }
 
-    private static HttpAnswer failed(
+    private static HttpResponse failed(
         final String name, final RequestError error, final Throwable failure, final boolean isQuery) {
         if (error.code() == ServerCode.INTERNAL) {
             LOG.error("{} failed", name, failure);
         }
         RequestMetrics.refused(error.code());
-        final HttpAnswer answer = ErrorCodes.answer(error, isQuery, product(name));
-        return error.retryAfterSeconds() == 0 ? answer :
-            answer.with("Retry-After", Long.toString(error.retryAfterSeconds()));
+        final HttpResponse response = ErrorCodes.response(error, isQuery, product(name));
+        return error.retryAfterSeconds() == 0 ? response :
+            response.with("Retry-After", Long.toString(error.retryAfterSeconds()));
     }
 
     private static Product product(final String name) {

@@ -1,6 +1,6 @@
 package io.bourse.gateway.api.binance;
 
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.RequestErrors;
@@ -22,12 +22,12 @@ final class ErrorCodes {
     }
 
     /** Converts an error. Some codes differ between queries and other requests, and between the products. */
-    static HttpAnswer answer(final RequestError error, final boolean isQuery, final Product product) {
+    static HttpResponse response(final RequestError error, final boolean isQuery, final Product product) {
         final WireCodes codes = error.code().wireCodes();
         final WireCodes.BinanceError shown = codes.binanceError(isQuery, product == Product.PERPETUAL);
-        final HttpAnswer body = HttpAnswer.json(codes.binanceStatus(), body(shown, error.getMessage()));
-        final HttpAnswer answer = withDetail(body, DEADLINE_HEADER, error.details().get(RequestErrors.DEADLINE));
-        return withDetail(answer, AS_OF_HEADER, error.details().get(RequestErrors.AS_OF));
+        final HttpResponse body = HttpResponse.json(codes.binanceStatus(), body(shown, error.getMessage()));
+        final HttpResponse response = withDetail(body, DEADLINE_HEADER, error.details().get(RequestErrors.DEADLINE));
+        return withDetail(response, AS_OF_HEADER, error.details().get(RequestErrors.AS_OF));
     }
 
     /** If {@code success} is false, ccxt reads the text as a second error, and takes the class from that one. */
@@ -40,12 +40,12 @@ final class ErrorCodes {
         return Json.object("code", shown.number(), "msg", general, "success", false);
     }
 
-    private static HttpAnswer withDetail(final HttpAnswer answer, final String header, final Object value) {
-        return value == null ? answer : answer.with(header, value.toString());
+    private static HttpResponse withDetail(final HttpResponse response, final String header, final Object value) {
+        return value == null ? response : response.with(header, value.toString());
     }
 
     /** Some routes of {@code /fapi} report success in the format of an error. */
-    static HttpAnswer success(final String text) {
-        return HttpAnswer.ok(Json.object("code", 200, "msg", text));
+    static HttpResponse success(final String text) {
+        return HttpResponse.ok(Json.object("code", 200, "msg", text));
     }
 }

@@ -15,7 +15,7 @@ import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.Futures;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.identity.Authenticator;
 import io.bourse.gateway.transport.request.FuturesCode;
 import io.bourse.gateway.transport.request.Json;
@@ -90,21 +90,21 @@ public final class FuturesAccountEndpoints {
         endpoints.put("POST /fapi/v1/listenKey", new Endpoint(1, Scope.READ, false, call -> {
             // At Binance this returns the key that is in use and extends it, so some clients use it as their keepalive.
             authenticator.extendListenKeys(call.apiKey());
-            return HttpAnswer.ok(Json.object("listenKey", authenticator.newListenKey(call.apiKey())));
+            return HttpResponse.ok(Json.object("listenKey", authenticator.newListenKey(call.apiKey())));
         }));
         endpoints.put("PUT /fapi/v1/listenKey", endpoints.get("POST /fapi/v1/listenKey"));
         endpoints.put("DELETE /fapi/v1/listenKey", new Endpoint(1, Scope.READ, false, call -> {
             authenticator.endListenKeys(call.apiKey());
-            return HttpAnswer.ok(Map.of());
+            return HttpResponse.ok(Map.of());
         }));
     }
 
     private static Endpoint read(final Function<Call, Object> body) {
-        return new Endpoint(5, Scope.READ, call -> HttpAnswer.ok(body.apply(call)));
+        return new Endpoint(5, Scope.READ, call -> HttpResponse.ok(body.apply(call)));
     }
 
     private static void addFixedMode(
-        final Map<String, Endpoint> endpoints, final String path, final String name, final Supplier<HttpAnswer> unchanged) {
+        final Map<String, Endpoint> endpoints, final String path, final String name, final Supplier<HttpResponse> unchanged) {
         endpoints.put("GET /fapi/v1/" + path, read(call -> Json.object(name, false)));
         endpoints.put("POST /fapi/v1/" + path, Endpoint.trading(1, Set.of(name), call -> {
             if (call.form().flag(name, true)) {
@@ -134,14 +134,14 @@ public final class FuturesAccountEndpoints {
         final DetailedAccount detailed = futures.detailedAccount(call.accountId(), false);
         final List<Map<String, Object>> assets = assets(detailed.account());
         final Map<String, Object> first = assets.isEmpty() ? Map.of() : assets.getFirst();
-        final Map<String, Object> answer = permissions(call);
+        final Map<String, Object> response = permissions(call);
         TOTALS.forEach(name ->
-            answer.put("total" + name, first.getOrDefault(Character.toLowerCase(name.charAt(0)) + name.substring(1), "0")));
-        List.of("availableBalance", "maxWithdrawAmount").forEach(name -> answer.put(name, first.getOrDefault(name, "0")));
-        answer.put("assets", assets);
-        answer.put("positions", held(call, detailed).filter(it -> showsAll || it.isUsed()).map(FuturesAccountEndpoints::risk)
+            response.put("total" + name, first.getOrDefault(Character.toLowerCase(name.charAt(0)) + name.substring(1), "0")));
+        List.of("availableBalance", "maxWithdrawAmount").forEach(name -> response.put(name, first.getOrDefault(name, "0")));
+        response.put("assets", assets);
+        response.put("positions", held(call, detailed).filter(it -> showsAll || it.isUsed()).map(FuturesAccountEndpoints::risk)
             .toList());
-        return answer;
+        return response;
     }
 
     private List<Map<String, Object>> allRisks(final Call call) {
@@ -218,31 +218,31 @@ public final class FuturesAccountEndpoints {
             "maxNotionalValue", held.notionalMax());
     }
 
-    private HttpAnswer quantiles(final Call call) {
-        return HttpAnswer.ok(held(call, futures.detailedAccount(call.accountId(), true))
+    private HttpResponse quantiles(final Call call) {
+        return HttpResponse.ok(held(call, futures.detailedAccount(call.accountId(), true))
             .filter(it -> it.position.holding().lots() != 0)
             .map(it -> Json.object("symbol", MarketEndpoints.symbol(it.instrument),
                 "adlQuantile", Json.object("LONG", 0, "SHORT", 0, "BOTH", it.position.quantile()))).toList());
     }
 
-    private HttpAnswer setLeverage(final Call call) {
+    private HttpResponse setLeverage(final Call call) {
         final Instrument it = call.instrument(catalogue);
         final long leverage = call.form().units("leverage", text -> Decimals.parse(text, 0));
         final PerpetualTerms terms = futures.market(it).terms();
         futures.change(call.accountId(), it, MarginAction.SET_LEVERAGE, leverage);
-        return HttpAnswer.ok(Json.object("symbol", MarketEndpoints.symbol(it), "leverage", leverage,
+        return HttpResponse.ok(Json.object("symbol", MarketEndpoints.symbol(it), "leverage", leverage,
             "maxNotionalValue", it.quoteText(terms.notionalMax((int) leverage))));
     }
 
-    private HttpAnswer setCountdown(final Call call) {
+    private HttpResponse setCountdown(final Call call) {
         final Instrument it = call.instrument(catalogue);
         final String durationMs = call.form().required("countdownTime");
         final long durationNs = TimeUnit.MILLISECONDS.toNanos(call.form().number("countdownTime", 0));
         RequestErrors.awaitOk(futures.requests().setCountdown(call.accountId(), it.instrumentId(), durationNs));
-        return HttpAnswer.ok(Json.object("symbol", MarketEndpoints.symbol(it), "countdownTime", durationMs));
+        return HttpResponse.ok(Json.object("symbol", MarketEndpoints.symbol(it), "countdownTime", durationMs));
     }
 
-    private HttpAnswer setMode(final Call call) {
+    private HttpResponse setMode(final Call call) {
         final Instrument it = call.instrument(catalogue);
         final boolean isIsolated = isFirst(call, "marginType", "ISOLATED", "CROSSED");
         final Holding holding = futures.account(call.accountId(), false).position(futures.market(it)).holding();
@@ -258,22 +258,22 @@ public final class FuturesAccountEndpoints {
         return ErrorCodes.success("success");
     }
 
-    private HttpAnswer adjustMargin(final Call call) {
+    private HttpResponse adjustMargin(final Call call) {
         final Instrument it = call.instrument(catalogue);
         FuturesOrderParameters.requireOneWay(call.form());
         final long amount = call.form().units("amount", it.quote()::parseAmount);
         final boolean adds = isFirst(call, "type", "1", "2");
         futures.change(call.accountId(), it, MarginAction.ADJUST_ISOLATED, adds ? amount : -amount);
-        return HttpAnswer.ok(Json.object("amount", Json.raw(it.quoteText(amount)), "type", adds ? 1 : 2, "code", 200,
+        return HttpResponse.ok(Json.object("amount", Json.raw(it.quoteText(amount)), "type", adds ? 1 : 2, "code", 200,
             "msg", "Successfully modify position margin."));
     }
 
-    private HttpAnswer transfer(final Call call, final String in, final String out) {
+    private HttpResponse transfer(final Call call, final String in, final String out) {
         final Asset asset = catalogue.asset(call.form().required("asset"));
         final long amount = call.form().units("amount", asset::parseAmount);
         final Outcome outcome = futures.transfer(call.accountId(), asset, isFirst(call, "type", in, out) ? amount : -amount,
             UUID.randomUUID());
-        return HttpAnswer.ok(Json.object("tranId", outcome.eventSequence()));
+        return HttpResponse.ok(Json.object("tranId", outcome.eventSequence()));
     }
 
     private static boolean isFirst(final Call call, final String name, final String first, final String second) {

@@ -10,7 +10,7 @@ import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.books.KlineInterval;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.Futures;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.limits.OrderCounts;
 import io.bourse.gateway.transport.limits.RequestWeights;
 import io.bourse.gateway.transport.request.Json;
@@ -71,14 +71,14 @@ public final class FuturesMarketEndpoints {
         endpoints.put("GET /fapi/v1/depth", new Endpoint(5, null, this::depth));
         endpoints.put("GET /fapi/v1/premiumIndex", new Endpoint(1, null, this::premiumIndex));
         endpoints.put("GET /fapi/v1/openInterest", new Endpoint(1, null, this::openInterest));
-        endpoints.put("GET /fapi/v1/fundingInfo", new Endpoint(1, null, call -> HttpAnswer.ok(each(call, this::fundingInfo))));
+        endpoints.put("GET /fapi/v1/fundingInfo", new Endpoint(1, null, call -> HttpResponse.ok(each(call, this::fundingInfo))));
         endpoints.put("GET /fapi/v1/fundingRate", new Endpoint(5, null, this::fundingRates));
         endpoints.put("GET /fapi/v1/markPriceKlines", new Endpoint(5, null, call -> candles(call, "symbol", MarkSeries.MARK)));
         endpoints.put("GET /fapi/v1/indexPriceKlines", new Endpoint(5, null, call -> candles(call, "pair", MarkSeries.INDEX)));
         endpoints.put("GET /fapi/v1/premiumIndexKlines",
             new Endpoint(5, null, call -> candles(call, "symbol", MarkSeries.PREMIUM)));
         endpoints.put("GET /fapi/v1/leverageBracket", new Endpoint(1, Scope.READ, call ->
-            HttpAnswer.ok(each(call, this::brackets))));
+            HttpResponse.ok(each(call, this::brackets))));
     }
 
     /** Serves routes of spot, with the fields that futures add to the response or to each of its entries. */
@@ -88,7 +88,7 @@ public final class FuturesMarketEndpoints {
             endpoints.put("GET /fapi/v1/" + name, new Endpoint(spot.weight(), null, call -> {
                 final JsonNode body = Json.tree(new String(spot.handler().handle(call).body(), StandardCharsets.UTF_8));
                 (body.isArray() ? body : List.of(body)).forEach(entry -> addition.accept((ObjectNode) entry));
-                return HttpAnswer.ok(body);
+                return HttpResponse.ok(body);
             }));
         }
     }
@@ -119,9 +119,10 @@ public final class FuturesMarketEndpoints {
         }).toList();
     }
 
-    private HttpAnswer exchangeInfo(final Call call) {
+    private HttpResponse exchangeInfo(final Call call) {
         final List<Map<String, Object>> symbols = each(call, FuturesMarketEndpoints::market);
-        return HttpAnswer.ok(Json.object("timezone", "UTC", "serverTime", System.currentTimeMillis(), "futuresType", "U_MARGINED",
+        return HttpResponse.ok(Json.object("timezone", "UTC", "serverTime", System.currentTimeMillis(), "futuresType",
+            "U_MARGINED",
             "rateLimits", List.of(LimitTexts.limit("REQUEST_WEIGHT", "MINUTE", 1, RequestWeights.WEIGHT_MAX),
                 LimitTexts.limit("ORDERS", "SECOND", 10, OrderCounts.MAX_10S)),
             "exchangeFilters", List.of(), "symbols", symbols, "assets", catalogue.marginAssets().stream()
@@ -156,13 +157,13 @@ public final class FuturesMarketEndpoints {
         return filters;
     }
 
-    private HttpAnswer depth(final Call call) {
+    private HttpResponse depth(final Call call) {
         final ObjectNode depth = (ObjectNode) MarketEndpoints.depth(marketData, call.instrument(catalogue),
             call.form().limit(500, 1_000));
-        return HttpAnswer.ok(depth.put("E", System.currentTimeMillis()).put("T", System.currentTimeMillis()));
+        return HttpResponse.ok(depth.put("E", System.currentTimeMillis()).put("T", System.currentTimeMillis()));
     }
 
-    private HttpAnswer premiumIndex(final Call call) {
+    private HttpResponse premiumIndex(final Call call) {
         final List<Map<String, Object>> all = each(call, (it, market) -> {
             final Mark mark = market.mark();
             final String index = Spelling.price(it, mark.indexTicks());
@@ -171,20 +172,20 @@ public final class FuturesMarketEndpoints {
                 "estimatedSettlePrice", index, "lastFundingRate", Mark.rateText(mark.nextRate()), "interestRate", "0.00010000",
                 "nextFundingTime", Spelling.ms(mark.nextRoundNs()), "time", Spelling.ms(mark.timestampNs()));
         });
-        return HttpAnswer.ok(call.form().text("symbol") == null ? all : all.getFirst());
+        return HttpResponse.ok(call.form().text("symbol") == null ? all : all.getFirst());
     }
 
-    private HttpAnswer insurance(final Call call) {
+    private HttpResponse insurance(final Call call) {
         final List<Map<String, Object>> all = each(call, (it, market) -> Json.object(
             "symbols", List.of(MarketEndpoints.symbol(it)), "assets", List.of(Json.object("asset", it.quote().symbol(),
                 "marginBalance", it.quoteText(market.mark().fund().equity()),
                 "updateTime", Spelling.ms(market.mark().timestampNs())))));
-        return HttpAnswer.ok(call.form().text("symbol") == null ? all : all.getFirst());
+        return HttpResponse.ok(call.form().text("symbol") == null ? all : all.getFirst());
     }
 
-    private HttpAnswer openInterest(final Call call) {
+    private HttpResponse openInterest(final Call call) {
         call.form().required("symbol");
-        return HttpAnswer.ok(each(call, (it, market) -> Json.object("time", Spelling.ms(market.mark().timestampNs()),
+        return HttpResponse.ok(each(call, (it, market) -> Json.object("time", Spelling.ms(market.mark().timestampNs()),
             "openInterest", it.quantityText(market.mark().openInterestLots()))).getFirst());
     }
 
@@ -204,22 +205,22 @@ public final class FuturesMarketEndpoints {
             "cum", Json.raw(it.quoteText(terms.deduction(i))))).toList());
     }
 
-    private HttpAnswer fundingRates(final Call call) {
+    private HttpResponse fundingRates(final Call call) {
         final FuturesHistory.Window window = window(call, 100, 1_000);
-        return HttpAnswer.ok(oldestFirst(history.futures().rounds(call.instrumentIdOrAll(catalogue), window), window).stream()
+        return HttpResponse.ok(oldestFirst(history.futures().rounds(call.instrumentIdOrAll(catalogue), window), window).stream()
             .flatMap(round -> Stream.ofNullable(catalogue.instrument(round.instrumentId())).map(it -> Json.object(
                 "symbol", MarketEndpoints.symbol(it), "fundingTime", Spelling.ms(round.timestampNs()), "rateType", "Regular",
                 "fundingRate", Mark.rateText(round.rate()), "markPrice", Spelling.price(it, round.markTicks())))).toList());
     }
 
-    private HttpAnswer candles(final Call call, final String parameter, final MarkSeries series) {
+    private HttpResponse candles(final Call call, final String parameter, final MarkSeries series) {
         final Instrument it = call.product().instrument(catalogue, call.form().required(parameter));
         final String interval = KlineInterval.parse(call.form().required("interval"), false);
         if ("1s".equals(interval)) {
             throw RequestCode.UNKNOWN_INTERVAL.error("The shortest interval is 1m.");
         }
         final LongFunction<String> text = series == MarkSeries.PREMIUM ? Mark::rateText : ticks -> Spelling.price(it, ticks);
-        return HttpAnswer.ok(history.futures().candles(it.instrumentId(), series, interval, window(call, 500, CANDLES_MAX))
+        return HttpResponse.ok(history.futures().candles(it.instrumentId(), series, interval, window(call, 500, CANDLES_MAX))
             .stream()
             .map(bar -> List.of(bar.startMs(), text.apply(bar.open()), text.apply(bar.high()), text.apply(bar.low()),
                 text.apply(bar.close()), "0", bar.endMs() - 1, "0", 0, "0", "0", "0")).toList());

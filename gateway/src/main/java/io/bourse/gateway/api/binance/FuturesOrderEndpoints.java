@@ -12,7 +12,7 @@ import io.bourse.gateway.trading.orders.OpenOrders;
 import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.gateway.trading.reports.OrderState;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.RateLimits;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.FuturesCode;
@@ -83,7 +83,7 @@ public final class FuturesOrderEndpoints {
         endpoints.put("POST /fapi/v1/algoOrder", Endpoint.trading(1, ofOrder, call ->
             create(call, FuturesOrderParameters.ALGO)));
         endpoints.put("GET /fapi/v1/algoOrder", new Endpoint(1, Scope.READ, call ->
-            HttpAnswer.ok(text(find(call, algoName(call)), true))));
+            HttpResponse.ok(text(find(call, algoName(call)), true))));
         endpoints.put("DELETE /fapi/v1/algoOrder", Endpoint.trading(1, Set.of("symbol", "algoId", "clientAlgoId"),
             this::cancelAlgo));
         endpoints.put("GET /fapi/v1/openAlgoOrders", new Endpoint(6, Scope.READ, call -> open(call, false)));
@@ -99,7 +99,7 @@ public final class FuturesOrderEndpoints {
                 cancelBatch(call, cancel)));
     }
 
-    private HttpAnswer create(final Call call, final FuturesOrderParameters parameters) {
+    private HttpResponse create(final Call call, final FuturesOrderParameters parameters) {
         final OrderForm form = call.inSession(parameters.read(call.form(), call.instrument(catalogue)));
         return limits.counting(call.principal(), 1, () -> {
             final OrderResult result = onSide(form.side(), () -> orderEntry.order(call.accountId(), form).get());
@@ -108,11 +108,11 @@ public final class FuturesOrderEndpoints {
                 return rejection(FuturesCode.NOT_FILLED.error(
                     "Due to the order could not be filled immediately, the FOK order has been rejected."));
             }
-            return HttpAnswer.ok(text(order, parameters == FuturesOrderParameters.ALGO));
+            return HttpResponse.ok(text(order, parameters == FuturesOrderParameters.ALGO));
         });
     }
 
-    private HttpAnswer test(final Call call) {
+    private HttpResponse test(final Call call) {
         final OrderForm form = FuturesOrderParameters.ORDER.read(call.form(), call.instrument(catalogue));
         return onSide(form.side(), () -> {
             Filters.check(cluster, form);
@@ -121,7 +121,7 @@ public final class FuturesOrderEndpoints {
     }
 
     /** ccxt sends all terms of a new order, with an id of its own making. As at Binance, the order keeps its id. */
-    private HttpAnswer amend(final Call call) {
+    private HttpResponse amend(final Call call) {
         final Instrument instrument = call.instrument(catalogue);
         FuturesOrderParameters.requireOnGrid(call.form(), instrument);
         final long lots = Field.units(call.form().required("quantity"), instrument::parseQuantity,
@@ -145,7 +145,7 @@ public final class FuturesOrderEndpoints {
         if (call.form().text("modifyId") != null) {
             amended.put("modifyId", modifyId);
         }
-        return HttpAnswer.ok(amended);
+        return HttpResponse.ok(amended);
     }
 
     private long amendedTicks(final Form form, final Instrument instrument, final Side side) {
@@ -162,26 +162,26 @@ public final class FuturesOrderEndpoints {
         return changed(order, cluster.cancelOrder(call.accountId(), order.orderId(), ""));
     }
 
-    private HttpAnswer cancelAlgo(final Call call) {
+    private HttpResponse cancelAlgo(final Call call) {
         final Map<String, Object> algo = text(cancel(call, algoName(call)), true);
         algo.putAll(Json.object("code", "200", "msg", "success"));
-        return HttpAnswer.ok(algo);
+        return HttpResponse.ok(algo);
     }
 
     private static OrderState changed(final OpenOrder order, final CompletableFuture<Outcome> command) {
         final Outcome outcome = RequestErrors.awaitOk(command);
-        return OrderState.of(order).answered(outcome);
+        return OrderState.of(order).changedBy(outcome);
     }
 
-    private HttpAnswer open(final Call call, final boolean isWorking) {
+    private HttpResponse open(final Call call, final boolean isWorking) {
         final long onlyId = call.form().number("algoId", 0);
-        return HttpAnswer.ok(OpenOrders.all(cluster, call.accountId(), call.instrumentIdOrAll(catalogue)).join().stream()
+        return HttpResponse.ok(OpenOrders.all(cluster, call.accountId(), call.instrumentIdOrAll(catalogue)).join().stream()
             .filter(it -> it.isWorking() == isWorking && catalogue.requiredInstrument(it.instrumentId()).isPerpetual())
             .filter(it -> onlyId == 0 || it.orderId() == onlyId).map(it -> text(OrderState.of(it), !isWorking)).toList());
     }
 
     /** Orders and algo orders are cancelled apart, so that a bot which clears its quotes keeps its stop-loss. */
-    private HttpAnswer cancelAll(final Call call, final boolean isWorking) {
+    private HttpResponse cancelAll(final Call call, final boolean isWorking) {
         final List<OpenOrder> all = OpenOrders.all(cluster, call.accountId(), call.instrument(catalogue).instrumentId()).join();
         all.stream().filter(it -> it.isWorking() == isWorking).gather(Gatherers.windowFixed(BATCH_MAX * BATCH_MAX))
             .flatMap(part -> part.stream().map(it -> cluster.cancelOrder(call.accountId(), it.orderId(), "")).toList().stream())
@@ -189,7 +189,7 @@ public final class FuturesOrderEndpoints {
         return ErrorCodes.success("The operation of cancel all open order is done.");
     }
 
-    private static HttpAnswer cancelBatch(final Call call, final Endpoint cancel) {
+    private static HttpResponse cancelBatch(final Call call, final Endpoint cancel) {
         final List<String> lists = Stream.of("orderIdList", "orderidlist", "origClientOrderIdList", "origclientorderidlist")
             .filter(name -> call.form().text(name) != null).toList();
         if (lists.size() != 1) {
@@ -199,7 +199,7 @@ public final class FuturesOrderEndpoints {
         return batch(call, cancel, lists.getFirst(), id -> Json.object("symbol", call.form().required("symbol"), name, id));
     }
 
-    private static HttpAnswer batch(
+    private static HttpResponse batch(
         final Call call, final Endpoint single, final String name, final Function<Object, Map<?, ?>> fields) {
         final Object entries = StrictJson.object("{\"entries\":" + call.form().required(name) + "}").get("entries");
         final List<Form> forms = entries instanceof List<?> list ? list.stream().map(it -> Form.of(fields.apply(it))).toList() :
@@ -208,11 +208,11 @@ public final class FuturesOrderEndpoints {
             throw RequestCode.OUT_OF_RANGE.error("The parameter '" + name + "' must be a list of 1 to " + BATCH_MAX +
                 " entries.");
         }
-        return HttpAnswer.ok(forms.stream()
+        return HttpResponse.ok(forms.stream()
             .map(form -> Json.raw(new String(attempt(single, call.with(form)).body(), StandardCharsets.UTF_8))).toList());
     }
 
-    private static HttpAnswer attempt(final Endpoint single, final Call call) {
+    private static HttpResponse attempt(final Endpoint single, final Call call) {
         try {
             return single.handler().handle(call);
         } catch (final RequestError | CompletionException failure) {
@@ -220,8 +220,8 @@ public final class FuturesOrderEndpoints {
         }
     }
 
-    private static HttpAnswer rejection(final RequestError error) {
-        return ErrorCodes.answer(error, false, Product.PERPETUAL);
+    private static HttpResponse rejection(final RequestError error) {
+        return ErrorCodes.response(error, false, Product.PERPETUAL);
     }
 
     /** The band rejects buys above it and sells below it, for which Binance has two numbers. */
@@ -264,8 +264,8 @@ public final class FuturesOrderEndpoints {
         return order;
     }
 
-    private HttpAnswer order(final OrderState order) {
-        return HttpAnswer.ok(text(order, false));
+    private HttpResponse order(final OrderState order) {
+        return HttpResponse.ok(text(order, false));
     }
 
     private Map<String, Object> text(final OrderState order, final boolean isAlgo) {

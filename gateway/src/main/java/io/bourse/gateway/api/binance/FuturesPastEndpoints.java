@@ -8,7 +8,7 @@ import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.trading.reports.OrderState;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.persistence.query.FeeRates;
 import io.bourse.persistence.query.FuturesHistory;
@@ -75,7 +75,7 @@ public final class FuturesPastEndpoints {
         return new Endpoint(20, Scope.READ, call -> {
             call.form().choice("page", "1");
             readYourWrites.awaitAccount(call.accountId());
-            return HttpAnswer.ok(body.apply(call));
+            return HttpResponse.ok(body.apply(call));
         });
     }
 

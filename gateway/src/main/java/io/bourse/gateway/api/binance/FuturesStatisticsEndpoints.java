@@ -4,7 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.gateway.api.binance.CompatibleApi.Endpoint;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.persistence.database.MarkSeries;
 import io.bourse.persistence.query.FuturesHistory;
@@ -39,28 +39,28 @@ public final class FuturesStatisticsEndpoints {
         endpoints.put("GET /futures/data/takerlongshortRatio", new Endpoint(5, null, this::takerVolumes));
     }
 
-    private HttpAnswer openInterest(final Call call) {
+    private HttpResponse openInterest(final Call call) {
         final Instrument it = call.instrument(catalogue);
         final List<FuturesHistory.Candle> lots = history.futures().candles(it.instrumentId(), MarkSeries.OPEN_INTEREST,
             period(call), FuturesMarketEndpoints.window(call, ROWS, ROWS_MAX));
         if (lots.isEmpty()) {
-            return HttpAnswer.ok(List.of());
+            return HttpResponse.ok(List.of());
         }
         final FuturesHistory.Window same = new FuturesHistory.Window(TimeUnit.MILLISECONDS.toNanos(lots.getFirst().startMs()),
             TimeUnit.MILLISECONDS.toNanos(lots.getLast().startMs()), true, ROWS_MAX);
         final Map<Long, Long> markTicks = history.futures().candles(it.instrumentId(), MarkSeries.MARK, period(call), same)
             .stream().collect(Collectors.toMap(FuturesHistory.Candle::startMs, FuturesHistory.Candle::open));
-        return HttpAnswer.ok(lots.stream().map(row -> Json.object("symbol", MarketEndpoints.symbol(it),
+        return HttpResponse.ok(lots.stream().map(row -> Json.object("symbol", MarketEndpoints.symbol(it),
             "sumOpenInterest", it.quantityText(row.open()), "CMCCirculatingSupply", "0", "timestamp", row.startMs(),
             "sumOpenInterestValue", it.quoteText(row.open() * markTicks.get(row.startMs()) * it.quoteUnitsPerTickLot())))
             .toList());
     }
 
-    private HttpAnswer takerVolumes(final Call call) {
+    private HttpResponse takerVolumes(final Call call) {
         final Instrument it = call.instrument(catalogue);
         final FuturesHistory.Window window = FuturesMarketEndpoints.window(call, ROWS, ROWS_MAX);
         final long toMs = Math.min(Spelling.ms(window.toNs()), System.currentTimeMillis()) + 1;
-        return HttpAnswer.ok(publicBars.klines(it, period(call), Spelling.ms(window.fromNs()), toMs, window.limit()).stream()
+        return HttpResponse.ok(publicBars.klines(it, period(call), Spelling.ms(window.fromNs()), toMs, window.limit()).stream()
             .map(bar -> volumes(it, bar.startMs(), bar.takerBuyLots(), bar.volumeLots() - bar.takerBuyLots())).toList());
     }
 

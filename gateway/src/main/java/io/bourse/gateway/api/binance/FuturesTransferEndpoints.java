@@ -7,7 +7,7 @@ import io.bourse.gateway.api.binance.CompatibleApi.Endpoint;
 import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.persistence.query.FuturesHistory;
 import io.bourse.persistence.query.FuturesHistory.Window;
@@ -44,7 +44,7 @@ public final class FuturesTransferEndpoints {
         endpoints.put("GET /fapi/v1/positionMargin/history", new Endpoint(30, Scope.READ, this::marginChanges));
     }
 
-    private HttpAnswer transfers(final Call call, final String in, final String out) {
+    private HttpResponse transfers(final Call call, final String in, final String out) {
         final String type = call.form().choice("type", in, out);
         final Asset asset = call.form().text("asset") == null ? null : catalogue.asset(call.form().text("asset"));
         final long size = Math.clamp(call.form().number("size", PAGE_ROWS), 1, PAGE_ROWS_MAX);
@@ -53,7 +53,7 @@ public final class FuturesTransferEndpoints {
         final List<Map<String, Object>> rows = entries(call, 0, PositionCause.TRANSFER, window).stream()
             .filter(entry -> asset == null || entry.assetId() == asset.assetId())
             .map(entry -> transfer(entry, entry.amount() > 0 ? in : out)).filter(ofType(type)).toList();
-        return HttpAnswer.ok(Json.object("total", rows.size(),
+        return HttpResponse.ok(Json.object("total", rows.size(),
             "rows", rows.stream().skip((page - 1) * size).limit(size).toList()));
     }
 
@@ -63,7 +63,7 @@ public final class FuturesTransferEndpoints {
             "status", "CONFIRMED", "tranId", entry.eventSequence(), "timestamp", Spelling.ms(entry.timestampNs()));
     }
 
-    private HttpAnswer marginChanges(final Call call) {
+    private HttpResponse marginChanges(final Call call) {
         final Instrument it = call.instrument(catalogue);
         final String type = call.form().choice("type", "1", "2");
         final Window window = FuturesMarketEndpoints.window(call, PAGE_ROWS_MAX, PAGE_ROWS_MAX);
@@ -71,7 +71,7 @@ public final class FuturesTransferEndpoints {
         final List<Map<String, Object>> rows = entries(call, it.instrumentId(), PositionCause.ISOLATED_MARGIN, both).stream()
             .flatMap(entry -> previous(entry).map(before -> marginChange(it, before, entry))).filter(ofType(type))
             .limit(window.limit()).toList();
-        return HttpAnswer.ok(FuturesMarketEndpoints.oldestFirst(rows, window));
+        return HttpResponse.ok(FuturesMarketEndpoints.oldestFirst(rows, window));
     }
 
     /** The money stays in the account, so the entry has no amount. It follows from the balance after the entry before. */

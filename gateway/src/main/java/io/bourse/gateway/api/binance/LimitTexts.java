@@ -14,7 +14,7 @@ final class LimitTexts {
     private LimitTexts() {
     }
 
-    /** Converts the limits in the headers of an answer to the format of the WebSocket API. */
+    /** Converts the limits in the headers of a response to the format of the WebSocket API. */
     static List<Object> of(final Map<String, String> headers) {
         final List<Object> limits = new ArrayList<>();
         add(limits, headers.get(RateLimits.WEIGHT_HEADER), "REQUEST_WEIGHT", "MINUTE", 1, RequestWeights.WEIGHT_MAX);

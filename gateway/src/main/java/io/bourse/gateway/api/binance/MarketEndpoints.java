@@ -8,7 +8,7 @@ import io.bourse.gateway.trading.books.KlineInterval;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.limits.OrderCounts;
 import io.bourse.gateway.transport.limits.RequestWeights;
 import io.bourse.gateway.transport.request.Json;
@@ -54,11 +54,11 @@ public final class MarketEndpoints {
     }
 
     public void addTo(final Map<String, Endpoint> endpoints) {
-        endpoints.put("GET /api/v3/ping", new Endpoint(1, null, call -> HttpAnswer.ok(Map.of())));
+        endpoints.put("GET /api/v3/ping", new Endpoint(1, null, call -> HttpResponse.ok(Map.of())));
         endpoints.put("GET /api/v3/time",
-            new Endpoint(1, null, call -> HttpAnswer.ok(Json.object("serverTime", System.currentTimeMillis()))));
+            new Endpoint(1, null, call -> HttpResponse.ok(Json.object("serverTime", System.currentTimeMillis()))));
         endpoints.put("GET /api/v3/exchangeInfo", new Endpoint(20, null, this::exchangeInfo));
-        endpoints.put("GET /api/v3/executionRules", new Endpoint(2, null, call -> HttpAnswer.ok(Json.object(
+        endpoints.put("GET /api/v3/executionRules", new Endpoint(2, null, call -> HttpResponse.ok(Json.object(
             "symbolRules", instruments(catalogue, call).stream().map(MarketEndpoints::executionRules).toList()))));
         endpoints.put("GET /api/v3/depth", new Endpoint(5, null, this::depth));
         endpoints.put("GET /api/v3/trades", new Endpoint(25, null, this::trades));
@@ -69,7 +69,7 @@ public final class MarketEndpoints {
         // Clients also request the markets of inverse futures and shares; there are none.
         for (final String others : List.of("dapi/v1", "sapi/v1/equity/market")) {
             endpoints.put("GET /" + others + "/exchangeInfo",
-                new Endpoint(1, null, call -> HttpAnswer.ok(Json.object("timezone", "UTC", "symbols", List.of()))));
+                new Endpoint(1, null, call -> HttpResponse.ok(Json.object("timezone", "UTC", "symbols", List.of()))));
         }
     }
 
@@ -78,12 +78,12 @@ public final class MarketEndpoints {
         return instrument.symbol().replace("_", "").replace(Instrument.PERPETUAL_SUFFIX, "");
     }
 
-    private HttpAnswer exchangeInfo(final Call call) {
+    private HttpResponse exchangeInfo(final Call call) {
         final String permissions = call.form().text("permissions");
         final boolean wantsSpot = permissions == null || List.of(permissions.split("\\W+")).contains("SPOT");
         final List<Instrument> instruments = wantsSpot ? instruments(catalogue, call) : List.of();
         final boolean showsSets = call.form().flag("showPermissionSets", true);
-        return HttpAnswer.ok(Json.object(
+        return HttpResponse.ok(Json.object(
             "timezone", "UTC",
             "serverTime", System.currentTimeMillis(),
             "rateLimits", List.of(
@@ -178,11 +178,11 @@ public final class MarketEndpoints {
         return filters;
     }
 
-    private HttpAnswer depth(final Call call) {
+    private HttpResponse depth(final Call call) {
         final int limit = call.form().limit(100, DEPTH_LEVELS_MAX);
         final Instrument instrument = instrument(call);
         requireStatus(call, instrument);
-        return HttpAnswer.ok(depth(marketData, instrument, limit));
+        return HttpResponse.ok(depth(marketData, instrument, limit));
     }
 
     static JsonNode depth(final MarketDataView marketData, final Instrument instrument, final int limit) {
@@ -192,17 +192,17 @@ public final class MarketEndpoints {
         return depth;
     }
 
-    private HttpAnswer trades(final Call call) {
+    private HttpResponse trades(final Call call) {
         final int limit = call.form().limit(ROWS, ROWS_MAX);
         final Instrument instrument = instrument(call);
-        return HttpAnswer.ok(newest(instrument, limit).stream().map(trade -> Json.object(
+        return HttpResponse.ok(newest(instrument, limit).stream().map(trade -> Json.object(
             "id", trade.path("id"), "price", trade.path("price"), "qty", trade.path("qty"),
             "quoteQty", trade.path("quoteQty"), "time", trade.path("time"),
             "isBuyerMaker", trade.path("isBuyerMaker"), "isBestMatch", true)).toList());
     }
 
     /** Trades from an id on, or without one the newest; oldest first. */
-    private HttpAnswer historicalTrades(final Call call) {
+    private HttpResponse historicalTrades(final Call call) {
         final int limit = call.form().limit(ROWS, ROWS_MAX);
         final long fromId = call.form().number("fromId", 0);
         if (call.form().text("fromId") == null) {
@@ -211,7 +211,7 @@ public final class MarketEndpoints {
         final Instrument instrument = instrument(call);
         ReadYourWrites.await(storedOrders, marketData.appliedEventSequence());
         final var trades = history.tradesFrom(instrument.instrumentId(), fromId, limit);
-        return HttpAnswer.ok(trades.stream().map(row -> Json.object(
+        return HttpResponse.ok(trades.stream().map(row -> Json.object(
             "id", row.tradeId(), "price", Spelling.price(instrument, row.priceTicks()),
             "qty", Spelling.quantity(instrument, row.quantityLots()), "quoteQty", Spelling.quote(instrument, row.quoteAmount()),
             "time", TimeUnit.NANOSECONDS.toMillis(row.timestampNs()), "isBuyerMaker", row.buyerIsMaker(),
@@ -219,7 +219,7 @@ public final class MarketEndpoints {
     }
 
     /** Trades are not aggregated: each one is returned separately. */
-    private HttpAnswer aggregateTrades(final Call call) {
+    private HttpResponse aggregateTrades(final Call call) {
         final int limit = call.form().limit(ROWS, ROWS_MAX);
         final long fromNs = PastEndpoints.fromNs(call);
         final long toNs = PastEndpoints.toNs(call);
@@ -227,7 +227,7 @@ public final class MarketEndpoints {
         final long fromId = call.form().number("fromId", 0);
         final Instrument instrument = instrument(call);
         if (!isFromStart && toNs == Long.MAX_VALUE) {
-            return HttpAnswer.ok(newest(instrument, limit).stream().map(trade -> aggregate(trade.path("id"),
+            return HttpResponse.ok(newest(instrument, limit).stream().map(trade -> aggregate(trade.path("id"),
                 trade.path("price"), trade.path("qty"), trade.path("time"), trade.path("isBuyerMaker"))).toList());
         }
         final int instrumentId = instrument.instrumentId();
@@ -235,7 +235,7 @@ public final class MarketEndpoints {
         final long firstId = fromNs == 0 ? fromId : Math.max(fromId, history.firstTradeId(instrumentId, fromNs));
         final List<History.TradeRow> rows = isFromStart ? history.tradesFrom(instrumentId, firstId, limit) :
             history.trades(instrumentId, history.firstTradeId(instrumentId, toNs + 1), limit).reversed();
-        return HttpAnswer.ok(rows.stream().filter(row -> row.timestampNs() <= toNs)
+        return HttpResponse.ok(rows.stream().filter(row -> row.timestampNs() <= toNs)
             .map(row -> aggregate(row.tradeId(), Spelling.price(instrument, row.priceTicks()),
                 Spelling.quantity(instrument, row.quantityLots()), TimeUnit.NANOSECONDS.toMillis(row.timestampNs()),
                 row.buyerIsMaker())).toList());
@@ -258,14 +258,14 @@ public final class MarketEndpoints {
         return trades;
     }
 
-    private HttpAnswer klines(final Call call) {
+    private HttpResponse klines(final Call call) {
         requireUtc(call);
         final String interval = KlineInterval.parse(call.form().required("interval"), false);
         final int limit = call.form().limit(ROWS, call.product() == Product.SPOT ? ROWS_MAX : FuturesMarketEndpoints.CANDLES_MAX);
         final long fromMs = call.form().text("startTime") == null ? 0 : Math.max(1, call.form().timeMs("startTime", 0));
         final long toMs = Math.min(call.form().timeMs("endTime", Long.MAX_VALUE - 1), System.currentTimeMillis()) + 1;
         final Instrument instrument = instrument(call);
-        return HttpAnswer.ok(
+        return HttpResponse.ok(
             publicBars.klines(instrument, interval, fromMs, toMs, limit).stream().map(bar -> List.of(
                 bar.startMs(), Spelling.price(instrument, bar.openTicks()), Spelling.price(instrument, bar.highTicks()),
                 Spelling.price(instrument, bar.lowTicks()), Spelling.price(instrument, bar.closeTicks()),

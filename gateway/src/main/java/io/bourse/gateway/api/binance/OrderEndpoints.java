@@ -15,7 +15,7 @@ import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.gateway.trading.orders.PastOrders;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.trading.reports.OrderState;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.RateLimits;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.RequestCode;
@@ -79,7 +79,7 @@ public final class OrderEndpoints {
         endpoints.put("PUT /api/v3/order/amend/keepPriority", Endpoint.trading(
             4, Set.of("symbol", "orderId", "origClientOrderId", "newClientOrderId", "newQty"), this::amend));
         endpoints.put("GET /api/v3/rateLimit/order", new Endpoint(40, Scope.READ, call ->
-            HttpAnswer.ok(LimitTexts.of(limits.withCounts(HttpAnswer.ok(List.of()), call.principal()).headers()))));
+            HttpResponse.ok(LimitTexts.of(limits.withCounts(HttpResponse.ok(List.of()), call.principal()).headers()))));
     }
 
     private Instrument instrument(final Call call) {
@@ -93,36 +93,36 @@ public final class OrderEndpoints {
     }
 
     /** Checks the filters of the market, as for an order; not the balance. */
-    private HttpAnswer test(final Call call) {
+    private HttpResponse test(final Call call) {
         final OrderForm form = form(call);
         Filters.check(cluster, form);
-        return HttpAnswer.ok(call.form().flag("computeCommissionRates", false) ?
+        return HttpResponse.ok(call.form().flag("computeCommissionRates", false) ?
             AccountEndpoints.commission(history, readYourWrites, call, form.instrument(), "ForOrder") : Map.of());
     }
 
-    private HttpAnswer create(final Call call, final OrderForm form) {
+    private HttpResponse create(final Call call, final OrderForm form) {
         return limits.counting(call.principal(), 1, () -> enter(call, form));
     }
 
-    private HttpAnswer enter(final Call call, final OrderForm form) {
-        return HttpAnswer.ok(OrderTexts.created(
+    private HttpResponse enter(final Call call, final OrderForm form) {
+        return HttpResponse.ok(OrderTexts.created(
             call.form().text("newOrderRespType"), form, orderEntry.order(call.accountId(), form).get()));
     }
 
-    private HttpAnswer show(final Call call) {
+    private HttpResponse show(final Call call) {
         final Name name = Name.of(call.form());
         final Instrument instrument = instrument(call);
         final OrderPage page = name.query(cluster, call);
         if (!page.orders().isEmpty()) {
-            return HttpAnswer.ok(OrderTexts.order(instrument, OrderState.of(checked(page, instrument, name))));
+            return HttpResponse.ok(OrderTexts.order(instrument, OrderState.of(checked(page, instrument, name))));
         }
         final History.OrderRow row = name.stored(storedOrders, call, page);
         checkMarket(instrument, row.instrumentId());
         name.check(row.clientOrderId());
-        return HttpAnswer.ok(OrderTexts.order(instrument, OrderState.of(row)));
+        return HttpResponse.ok(OrderTexts.order(instrument, OrderState.of(row)));
     }
 
-    private HttpAnswer cancel(final Call call) {
+    private HttpResponse cancel(final Call call) {
         return cancel(call, Name.of(call.form()), instrument(call), cancelId(call, "newClientOrderId"));
     }
 
@@ -132,8 +132,8 @@ public final class OrderEndpoints {
         return call.form().text(name);
     }
 
-    /** Cancels an order. It is looked up first, because the answer contains its terms. */
-    private HttpAnswer cancel(final Call call, final Name name, final Instrument instrument, final String cancelId) {
+    /** Cancels an order. It is looked up first, because the response contains its terms. */
+    private HttpResponse cancel(final Call call, final Name name, final Instrument instrument, final String cancelId) {
         final String restriction = restriction(call);
         final OpenOrder order = checked(name.query(cluster, call), instrument, name);
         // An order that has traded never becomes new again.
@@ -148,11 +148,11 @@ public final class OrderEndpoints {
             cancelIds.onRefused(List.of(order));
         }
         RequestErrors.requireOk(outcome.code());
-        return cancelled(instrument, OrderState.of(order).answered(outcome), cancelId);
+        return cancelled(instrument, OrderState.of(order).changedBy(outcome), cancelId);
     }
 
-    private static HttpAnswer cancelled(final Instrument instrument, final OrderState order, final String cancelId) {
-        return HttpAnswer.ok(OrderTexts.named(OrderTexts.cancelled(instrument, order), cancelId));
+    private static HttpResponse cancelled(final Instrument instrument, final OrderState order, final String cancelId) {
+        return HttpResponse.ok(OrderTexts.named(OrderTexts.cancelled(instrument, order), cancelId));
     }
 
     private static String restriction(final Call call) {
@@ -170,7 +170,7 @@ public final class OrderEndpoints {
      * Cancels an order and then enters another. The filters and the order rate are checked before the cancel, and the new order
      * counts even if it is not attempted. With ALLOW_FAILURE it is entered even if the cancel fails.
      */
-    private HttpAnswer cancelReplace(final Call call) {
+    private HttpResponse cancelReplace(final Call call) {
         call.form().required("cancelReplaceMode");
         final boolean goesOn =
             "ALLOW_FAILURE".equals(call.form().choice("cancelReplaceMode", "STOP_ON_FAILURE", "ALLOW_FAILURE"));
@@ -181,7 +181,7 @@ public final class OrderEndpoints {
         final String cancelId = cancelId(call, "cancelNewClientOrderId");
         final OrderForm form = form(call);
         Filters.check(cluster, form);
-        final Supplier<HttpAnswer> cancel = () -> cancel(call, name, form.instrument(), cancelId);
+        final Supplier<HttpResponse> cancel = () -> cancel(call, name, form.instrument(), cancelId);
         try {
             limits.orders().add(call.principal().user().masterAccountId(), 1);
         } catch (final RequestError tooMany) {
@@ -197,7 +197,7 @@ public final class OrderEndpoints {
         final Replacement.Step cancelled = Replacement.attempt(cancel);
         final boolean isAttempted = cancelled.isDone() || goesOn && !cancelled.isUnknown();
         final Replacement.Step created = isAttempted ? Replacement.attempt(() -> enter(call, form)) : Replacement.NOT_ATTEMPTED;
-        return limits.withCounts(Replacement.answer(cancelled, created), call.principal());
+        return limits.withCounts(Replacement.response(cancelled, created), call.principal());
     }
 
     /** The order of a request, if one command can replace it; else null. */
@@ -213,19 +213,19 @@ public final class OrderEndpoints {
     }
 
     /** One command, so that no fill can come between the check and the cancel. */
-    private HttpAnswer replaceUnfilled(final Call call, final OpenOrder order, final OrderForm form, final String cancelId) {
+    private HttpResponse replaceUnfilled(final Call call, final OpenOrder order, final OrderForm form, final String cancelId) {
         cancelIds.begin(List.of(order), cancelId);
         final ReplaceResult result = orderEntry.replace(call.accountId(), order.orderId(), "", order.orderId(),
             ClusterRequests.REPLACE_CANCEL_REGARDLESS | ClusterRequests.REPLACE_ONLY_UNFILLED, form);
         final Function<List<Outcome.Change>, Replacement.Step> cancel = changes ->
             Replacement.attempt(() -> cancelled(form.instrument(), OrderState.of(order).cancelled(changes), cancelId));
         return switch (result) {
-            case final ReplaceResult.Replaced it -> Replacement.answer(cancel.apply(it.changes()), Replacement.attempt(
-                () -> HttpAnswer.ok(OrderTexts.created(call.form().text("newOrderRespType"), form, it.order()))));
-            case final ReplaceResult.CancelledOnly it -> Replacement.answer(cancel.apply(it.changes()), failed(it.reason()));
+            case final ReplaceResult.Replaced it -> Replacement.response(cancel.apply(it.changes()), Replacement.attempt(
+                () -> HttpResponse.ok(OrderTexts.created(call.form().text("newOrderRespType"), form, it.order()))));
+            case final ReplaceResult.CancelledOnly it -> Replacement.response(cancel.apply(it.changes()), failed(it.reason()));
             case final ReplaceResult.Rejected it -> {
                 cancelIds.onRefused(List.of(order));
-                yield Replacement.answer(failed(it.reason()), Replacement.NOT_ATTEMPTED);
+                yield Replacement.response(failed(it.reason()), Replacement.NOT_ATTEMPTED);
             }
         };
     }
@@ -241,7 +241,7 @@ public final class OrderEndpoints {
     }
 
     /** Reduces the quantity of an order, which keeps its place in the queue. */
-    private HttpAnswer amend(final Call call) {
+    private HttpResponse amend(final Call call) {
         final Name name = Name.of(call.form());
         call.form().required("newQty");
         final Instrument instrument = instrument(call);
@@ -261,25 +261,25 @@ public final class OrderEndpoints {
         RequestErrors.requireOk(outcome.code());
         // An amend that ends the order does not rename it.
         final boolean isRenamed = !newId.isEmpty() && !outcome.change().orElseThrow().isCancelled();
-        return HttpAnswer.ok(
-            OrderTexts.amended(instrument, OrderState.of(order).answered(outcome), isRenamed, outcome.eventSequence()));
+        return HttpResponse.ok(
+            OrderTexts.amended(instrument, OrderState.of(order).changedBy(outcome), isRenamed, outcome.eventSequence()));
     }
 
-    private HttpAnswer open(final Call call) {
+    private HttpResponse open(final Call call) {
         final int instrumentId = call.instrumentIdOrAll(catalogue);
-        return HttpAnswer.ok(OpenOrders.all(cluster, call.accountId(), instrumentId).join().stream()
+        return HttpResponse.ok(OpenOrders.all(cluster, call.accountId(), instrumentId).join().stream()
             .filter(order -> !catalogue.requiredInstrument(order.instrumentId()).isPerpetual())
             .map(order -> OrderTexts.order(catalogue.requiredInstrument(order.instrumentId()), OrderState.of(order))).toList());
     }
 
-    private HttpAnswer cancelAll(final Call call) {
+    private HttpResponse cancelAll(final Call call) {
         final Instrument instrument = instrument(call);
         final List<OpenOrder> orders = OpenOrders.all(cluster, call.accountId(), instrument.instrumentId()).join();
         if (orders.isEmpty()) {
             throw unknown();
         }
         final Outcome outcome = awaitOk(cluster.cancelAll(call.accountId(), instrument.instrumentId(), null, 0));
-        return HttpAnswer.ok(cancelled(storedOrders, call, instrument, orders, outcome));
+        return HttpResponse.ok(cancelled(storedOrders, call, instrument, orders, outcome));
     }
 
     /** The orders that a command has cancelled. Those that were entered or traded after the read come from PostgreSQL. */

@@ -13,7 +13,7 @@ import io.bourse.gateway.trading.orders.OpenOrders;
 import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.RateLimits;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.TradingCode;
@@ -107,7 +107,7 @@ public final class OrderListEndpoints {
         });
     }
 
-    private HttpAnswer createOlder(final Call call) {
+    private HttpResponse createOlder(final Call call) {
         final Form form = call.form();
         final Instrument instrument = instrument(call);
         final OrderType stop = form.text("stopLimitPrice") == null ? OrderType.STOP_LOSS : OrderType.STOP_LOSS_LIMIT;
@@ -120,7 +120,7 @@ public final class OrderListEndpoints {
         return word.isEmpty() ? own : word + Character.toUpperCase(own.charAt(0)) + own.substring(1);
     }
 
-    private HttpAnswer enter(final Call call, final OrderListType type, final List<OrderForm> forms) {
+    private HttpResponse enter(final Call call, final OrderListType type, final List<OrderForm> forms) {
         if (type != OrderListType.OTO && forms.getLast().order().type() == OrderType.LIMIT_MAKER) {
             // The engine expects the limit order of a pair first.
             Collections.swap(forms, forms.size() - 2, forms.size() - 1);
@@ -131,12 +131,12 @@ public final class OrderListEndpoints {
         return limits.counting(call.principal(), forms.size(), () -> {
             final OrderEntry.EnteredList list =
                 orderEntry.list(call.accountId(), type, clientListId, forms.stream().map(call::inSession).toList());
-            return HttpAnswer.ok(
+            return HttpResponse.ok(
                 created(call.form().text("newOrderRespType"), type, list.clientListId(), list.forms(), list.first()));
         });
     }
 
-    /** The answer to a new list: the first order in its present state, the others as they were entered. */
+    /** The response to a new list: the first order in its present state, the others as they were entered. */
     private static Map<String, Object> created(
         final String kind, final OrderListType type, final String clientListId, final List<OrderForm> forms,
         final OrderResult result) {
@@ -178,7 +178,7 @@ public final class OrderListEndpoints {
     }
 
     /** Cancels a list. Works without PostgreSQL if the list is identified only by its id. */
-    private HttpAnswer cancel(final Call call) {
+    private HttpResponse cancel(final Call call) {
         final String clientListId = call.form().text(LIST_ID);
         final Instrument instrument = instrument(call);
         final String cancelId = OrderEndpoints.cancelId(call, "newClientOrderId");
@@ -193,7 +193,7 @@ public final class OrderListEndpoints {
         }
         cancelIds.begin(orders, cancelId);
         final Outcome outcome = awaitOk(cluster.cancelOrderList(call.accountId(), listId));
-        return HttpAnswer.ok(cancelled(call, instrument, listId, clientListId, orders, outcome));
+        return HttpResponse.ok(cancelled(call, instrument, listId, clientListId, orders, outcome));
     }
 
     private Map<String, Object> cancelled(
@@ -222,14 +222,14 @@ public final class OrderListEndpoints {
         return row;
     }
 
-    private HttpAnswer show(final Call call) {
+    private HttpResponse show(final Call call) {
         final OrderListRow row = find(call, "origClientOrderId");
         final Instrument instrument = catalogue.requiredInstrument(row.instrumentId());
-        return HttpAnswer.ok(list(instrument, row));
+        return HttpResponse.ok(list(instrument, row));
     }
 
     /** Lists from an id or a time on, else the newest; always oldest first. */
-    private HttpAnswer all(final Call call) {
+    private HttpResponse all(final Call call) {
         final int limit = call.form().limit(LISTS, LISTS_MAX);
         final boolean isFromStart = call.form().text("fromId") != null || call.form().text("startTime") != null;
         final long fromId = call.form().number("fromId", 0);
@@ -240,19 +240,19 @@ public final class OrderListEndpoints {
     }
 
     /** Open lists. The engine knows which orders are open, PostgreSQL to which lists they belong. */
-    private HttpAnswer open(final Call call) {
+    private HttpResponse open(final Call call) {
         final List<OpenOrder> orders = OpenOrders.all(cluster, call.accountId(), 0).join();
         final List<Long> ids = orders.stream().map(OpenOrder::orderListId).filter(id -> id != 0).distinct().toList();
         if (ids.isEmpty()) {
-            return HttpAnswer.ok(List.of());
+            return HttpResponse.ok(List.of());
         }
         readYourWrites.awaitAccount(call.accountId());
         return texts(history.orders()
             .lists(call.accountId(), ids).reversed().stream().filter(OrderListEndpoints::isOpen).toList());
     }
 
-    private HttpAnswer texts(final List<OrderListRow> rows) {
-        return HttpAnswer.ok(rows.stream().map(row ->
+    private HttpResponse texts(final List<OrderListRow> rows) {
+        return HttpResponse.ok(rows.stream().map(row ->
             list(catalogue.requiredInstrument(row.instrumentId()), row)).toList());
     }
 }

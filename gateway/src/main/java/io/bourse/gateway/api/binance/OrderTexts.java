@@ -20,25 +20,25 @@ final class OrderTexts {
     private OrderTexts() {
     }
 
-    /** A new order in the requested kind of answer: ACK, RESULT, or FULL for null. */
+    /** A new order in the requested kind of response: ACK, RESULT, or FULL for null. */
     static Map<String, Object> created(final String kind, final OrderForm form, final OrderResult result) {
         final Instrument instrument = form.instrument();
         final OrderState order = OrderState.entered(form, result);
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(result.timestampNs());
-        final Map<String, Object> answer = Json.object(
+        final Map<String, Object> response = Json.object(
             "symbol", MarketEndpoints.symbol(instrument), "orderId", result.orderId(), "orderListId", -1,
             "clientOrderId", order.clientOrderId(), "transactTime", timeMs);
         if ("ACK".equals(kind)) {
-            return answer;
+            return response;
         }
-        answer.putAll(state(instrument, order));
-        answer.put("workingTime", order.isWorking() ? timeMs : -1);
+        response.putAll(state(instrument, order));
+        response.put("workingTime", order.isWorking() ? timeMs : -1);
         final Pricing pricing = order.terms().entry().pricing();
         if (pricing != Pricing.FIXED && result.priceTicks() != 0) {
-            answer.putAll(Json.object("pegPriceType", pricing.name(), "peggedPrice", answer.get("price")));
+            response.putAll(Json.object("pegPriceType", pricing.name(), "peggedPrice", response.get("price")));
         }
         if (!"RESULT".equals(kind)) {
-            answer.put("fills", result.fills().stream().map(fill -> {
+            response.put("fills", result.fills().stream().map(fill -> {
                 final Asset feeAsset = instrument.feeAsset(fill.feeAssetId(), form.side() == Side.BUY);
                 return Json.object(
                     "price", Spelling.price(instrument, fill.priceTicks()), "qty",
@@ -47,7 +47,7 @@ final class OrderTexts {
                     "tradeId", fill.tradeId());
             }).toList());
         }
-        return answer;
+        return response;
     }
 
     /** An order whose quantity was lowered. */
@@ -73,11 +73,11 @@ final class OrderTexts {
 
     static Map<String, Object> cancelled(final Instrument instrument, final OrderState order) {
         final String clientOrderId = Spelling.clientOrderId(order.clientOrderId(), order.orderId());
-        final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
+        final Map<String, Object> response = Json.object("symbol", MarketEndpoints.symbol(instrument),
             "origClientOrderId", clientOrderId, "orderId", order.orderId(), "orderListId", listId(order.entry().orderListId()),
             "clientOrderId", clientOrderId, "transactTime", System.currentTimeMillis());
-        answer.putAll(state(instrument, order));
-        return answer;
+        response.putAll(state(instrument, order));
+        return response;
     }
 
     /** A cancelled order with the client order id of its cancel, unless that is null. */
@@ -103,15 +103,15 @@ final class OrderTexts {
     static Map<String, Object> order(final Instrument instrument, final OrderState order) {
         final boolean isWorking = order.isWorking();
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(order.entry().timestampNs());
-        final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
+        final Map<String, Object> response = Json.object("symbol", MarketEndpoints.symbol(instrument),
             "orderId", order.orderId(), "orderListId", listId(order.entry().orderListId()),
             "clientOrderId", Spelling.clientOrderId(order.clientOrderId(), order.orderId()));
-        answer.putAll(state(instrument, order));
-        answer.putAll(Json.object("stopPrice", Spelling.price(instrument, order.terms().stopPriceTicks()),
+        response.putAll(state(instrument, order));
+        response.putAll(Json.object("stopPrice", Spelling.price(instrument, order.terms().stopPriceTicks()),
             "icebergQty", Spelling.quantity(instrument, order.terms().displayLots()), "time", timeMs,
             "updateTime", TimeUnit.NANOSECONDS.toMillis(order.updatedNs()), "isWorking", isWorking,
             "workingTime", isWorking ? Math.max(timeMs, TimeUnit.NANOSECONDS.toMillis(order.triggeredNs())) : -1));
-        return answer;
+        return response;
     }
 
     static String status(final OrderStatus status) {

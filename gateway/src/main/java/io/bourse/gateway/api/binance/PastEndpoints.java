@@ -6,7 +6,7 @@ import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.trading.reports.OrderState;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.persistence.query.History;
 
@@ -35,7 +35,7 @@ public final class PastEndpoints {
         endpoints.put("GET /api/v3/myTrades", new Endpoint(20, Scope.READ, this::trades));
         endpoints.put("GET /api/v3/myPreventedMatches", new Endpoint(20, Scope.READ, this::preventedMatches));
         // Allocations come from other venues; there are none.
-        endpoints.put("GET /api/v3/myAllocations", new Endpoint(4, Scope.READ, call -> HttpAnswer.ok(List.of())));
+        endpoints.put("GET /api/v3/myAllocations", new Endpoint(4, Scope.READ, call -> HttpResponse.ok(List.of())));
     }
 
     private Instrument instrument(final Call call) {
@@ -43,7 +43,7 @@ public final class PastEndpoints {
     }
 
     /** Orders from an id or a time on, else the newest; always oldest first. */
-    private HttpAnswer all(final Call call) {
+    private HttpResponse all(final Call call) {
         final int limit = call.form().limit(ROWS, ROWS_MAX);
         final boolean isFromStart = call.form().text("orderId") != null || call.form().text("startTime") != null;
         final long fromNs = fromNs(call);
@@ -51,15 +51,15 @@ public final class PastEndpoints {
         final long orderId = call.form().number("orderId", 0);
         final Instrument instrument = instrument(call);
         readYourWrites.awaitAccount(call.accountId());
-        return HttpAnswer.ok(history.orders().inOrder(
+        return HttpResponse.ok(history.orders().inOrder(
             call.accountId(), instrument.instrumentId(), orderId, fromNs, toNs, isFromStart, limit).stream()
             .map(row -> OrderTexts.order(instrument, OrderState.of(row))).toList());
     }
 
-    private HttpAnswer trades(final Call call) {
+    private HttpResponse trades(final Call call) {
         final Instrument instrument = instrument(call);
         readYourWrites.awaitAccount(call.accountId());
-        return HttpAnswer.ok(trades(history, call, instrument).stream().map(row -> OrderTexts.trade(instrument, row)).toList());
+        return HttpResponse.ok(trades(history, call, instrument).stream().map(row -> OrderTexts.trade(instrument, row)).toList());
     }
 
     /** The caller's trades, oldest first. */
@@ -72,14 +72,14 @@ public final class PastEndpoints {
     }
 
     /** Prevented matches by id, by order, or from an id on; oldest first. */
-    private HttpAnswer preventedMatches(final Call call) {
+    private HttpResponse preventedMatches(final Call call) {
         final int limit = call.form().limit(ROWS, ROWS_MAX);
         final long one = call.form().number("preventedMatchId", 0);
         final long orderId = call.form().number("orderId", 0);
         final long fromId = one == 0 ? call.form().number("fromPreventedMatchId", 0) : one;
         final Instrument instrument = instrument(call);
         readYourWrites.awaitAccount(call.accountId());
-        return HttpAnswer.ok(history.preventedMatches(
+        return HttpResponse.ok(history.preventedMatches(
             call.accountId(), instrument.instrumentId(), orderId, fromId, one == 0 ? limit : 1).stream()
             .filter(row -> one == 0 || row.preventedMatchId() == one)
             .map(row -> Json.object(

@@ -4,7 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.gateway.api.binance.CompatibleApi.Endpoint;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.marketdata.MarketDataView;
 
@@ -43,7 +43,7 @@ public final class TickerEndpoints {
         }));
     }
 
-    private HttpAnswer window(final Call call) {
+    private HttpResponse window(final Call call) {
         final Matcher window = WINDOW.matcher(call.form().text("windowSize") == null ? "1d" : call.form().text("windowSize"));
         final TimeUnit unit = !window.matches() ? null : switch (window.group(2)) {
             case "m" -> TimeUnit.MINUTES;
@@ -62,13 +62,13 @@ public final class TickerEndpoints {
             System.currentTimeMillis() / barMs * barMs + barMs - unit.toMillis(count), barMinutes + "m"));
     }
 
-    private HttpAnswer tradingDay(final Call call) {
+    private HttpResponse tradingDay(final Call call) {
         MarketEndpoints.requireUtc(call);
         return some(call, instrument -> tickers.since(
             instrument, System.currentTimeMillis() / Tickers.DAY_MS * Tickers.DAY_MS, "1m"));
     }
 
-    private HttpAnswer some(final Call call, final Function<Instrument, Map<String, Object>> ticker) {
+    private HttpResponse some(final Call call, final Function<Instrument, Map<String, Object>> ticker) {
         if (call.form().symbols().isEmpty()) {
             throw RequestCode.MISSING_FIELD.error("Param 'symbol' or 'symbols' must be sent, but both were empty/null!");
         }
@@ -76,7 +76,7 @@ public final class TickerEndpoints {
     }
 
     /** Returns an object for {@code symbol}, else an array. */
-    private HttpAnswer all(final Call call, final Function<Instrument, Map<String, Object>> ticker) {
+    private HttpResponse all(final Call call, final Function<Instrument, Map<String, Object>> ticker) {
         if (call.form().text("symbol") != null && call.form().text("symbols") != null) {
             throw RequestCode.UNEXPECTED_FIELD.error("Send either the parameter 'symbol' or 'symbols'.");
         }
@@ -86,6 +86,6 @@ public final class TickerEndpoints {
         if (isMini) {
             all.forEach(each -> each.keySet().removeAll(FULL_ONLY));
         }
-        return HttpAnswer.ok(call.form().text("symbol") == null ? all : all.getFirst());
+        return HttpResponse.ok(call.form().text("symbol") == null ? all : all.getFirst());
     }
 }

@@ -49,19 +49,19 @@ final class Tickers {
     Map<String, Object> day(final Instrument instrument) {
         final JsonNode ticker = ticker(instrument);
         final long nowMs = System.currentTimeMillis();
-        final Map<String, Object> answer = Json.object(
+        final Map<String, Object> response = Json.object(
             "symbol", MarketEndpoints.symbol(instrument),
             "priceChange", ticker.path("priceChange"), "priceChangePercent", ticker.path("priceChangePercent"),
             "weightedAvgPrice", average(ticker.path("quoteVolume").asString("0"), ticker.path("volume").asString("0"), "0"),
             "prevClosePrice", ticker.path("firstPrice"),
             "lastPrice", ticker.path("lastPrice"), "lastQty", ticker.path("lastQuantity"));
-        answer.putAll(best(instrument));
-        answer.putAll(Json.object(
+        response.putAll(best(instrument));
+        response.putAll(Json.object(
             "openPrice", ticker.path("firstPrice"), "highPrice", ticker.path("high"), "lowPrice", ticker.path("low"),
             "volume", ticker.path("volume"), "quoteVolume", ticker.path("quoteVolume"),
             "openTime", nowMs - DAY_MS, "closeTime", nowMs,
             "firstId", ticker.path("firstTradeId"), "lastId", ticker.path("lastTradeId"), "count", ticker.path("trades")));
-        return spelled(instrument, answer);
+        return spelled(instrument, response);
     }
 
     /**

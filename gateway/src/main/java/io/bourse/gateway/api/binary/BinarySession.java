@@ -50,7 +50,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     private final BinaryServer server;
     private final RequestAdapter requests;
     private final RequestBudget floodBudget;
-    private AnswerPublisher answers;
+    private ResponsePublisher responses;
     private ChannelHandlerContext context;
     private ScheduledFuture<?> timer;
     private State state = State.CONNECTED;
@@ -119,7 +119,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     @Override
     public void handlerAdded(final ChannelHandlerContext ctx) {
         context = ctx;
-        answers = new AnswerPublisher(ctx);
+        responses = new ResponsePublisher(ctx);
         timer = ctx.executor().schedule(() -> logout(SessionCode.LOGON_TIMEOUT), LOGON_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -135,7 +135,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private void onMessage(final DirectBuffer message) {
-        if (answers.isOverflowing()) {
+        if (responses.isOverflowing()) {
             logout(SessionCode.TOO_SLOW);
         }
         if (state == State.CLOSED) {
@@ -151,7 +151,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     @Override
     public void channelReadComplete(final ChannelHandlerContext ctx) {
-        answers.flush();
+        responses.flush();
     }
 
     @Override
@@ -178,12 +178,12 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     /** Sends a Logout with the reason and closes the connection. */
     void logout(final SessionCode code) {
-        answers.logout(code);
+        responses.logout(code);
         close(code.name());
     }
 
     private void reject(final int code, final long oldestReport) {
-        answers.logonReject(code, oldestReport);
+        responses.logonReject(code, oldestReport);
         close("LOGON_REJECTED");
     }
 
@@ -201,7 +201,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         timer.cancel(false);
         Counter.builder("bourse.binary.disconnects").description("Connections of the binary protocol that have ended")
             .tag("reason", reason).register(Metrics.globalRegistry).increment();
-        answers.close();
+        responses.close();
         if (accountId != 0) {
             server.clients().leave(this, graceMs);
         }
@@ -216,7 +216,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             askToMove();
         }
         if (event instanceof final DrainStep.SendAway away) {
-            away.afterResponses(ctx.channel(), this::isAllAnswered, () -> {
+            away.afterResponses(ctx.channel(), this::hasAllResponses, () -> {
                 graceMs = Math.max(graceMs, away.moveMs());
                 logout(SessionCode.GATEWAY_STOPS);
             });
@@ -225,13 +225,13 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     private void askToMove() {
         if (drainStep instanceof final DrainStep.Leave leave && state == State.ACTIVE) {
-            answers.moveRequest(leave.remainingMs(), leave.moveMs());
-            answers.flush();
+            responses.moveRequest(leave.remainingMs(), leave.moveMs());
+            responses.flush();
         }
     }
 
-    private boolean isAllAnswered() {
-        return state == State.CONNECTED || state == State.ACTIVE && gate.isAllAnswered() && !queries.isQuerying();
+    private boolean hasAllResponses() {
+        return state == State.CONNECTED || state == State.ACTIVE && gate.hasAllResponses() && !queries.isQuerying();
     }
 
     // ---- logon
@@ -242,7 +242,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             return;
         }
         state = State.AUTHENTICATING;
-        answers.onLogon(logon.actingVersion());
+        responses.onLogon(logon.actingVersion());
         sessionId = logon.sessionId();
         wantedReport = logon.nextReport();
         heartbeatMs = logon.heartbeatMs();
@@ -314,10 +314,10 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             return;
         }
         reports = server.clients().reports(accountId, nextReport, this::wake);
-        gate = new RequestGate(answers, sessionId, mayTrade, executedRequest, server.requestsPerSecond());
-        subscriptions = server.clients().subscriptions(this, answers);
-        queries = new Queries(this, server, gate, answers, subscriptions);
-        // The client is silent while it waits for this answer.
+        gate = new RequestGate(responses, sessionId, mayTrade, executedRequest, server.requestsPerSecond());
+        subscriptions = server.clients().subscriptions(this, responses);
+        queries = new Queries(this, server, gate, responses, subscriptions);
+        // The client is silent while it waits for this response.
         heardNs = System.nanoTime();
         state = State.ACTIVE;
         timer.cancel(false);
@@ -325,7 +325,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         final long intervalNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs) / 4;
         timer = context.executor().scheduleAtFixedRate(
             this::watch, intervalNs - Math.floorMod(heardNs, intervalNs), intervalNs, TimeUnit.NANOSECONDS);
-        answers.logonAck(executedRequest, nextReport, newestReport, accountId, server.requestsPerSecond(),
+        responses.logonAck(executedRequest, nextReport, newestReport, accountId, server.requestsPerSecond(),
             server.clients().retainedSinceNs());
         askToMove();
         pump();
@@ -360,9 +360,9 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         final long heartbeatNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
         if (nowNs - heardNs > 2 * heartbeatNs) {
             logout(SessionCode.HEARTBEAT_MISSED);
-        } else if (nowNs - answers.flushedNs() > heartbeatNs / 2 && answers.hasRoom()) {
-            answers.heartbeat(nextReport() - 1);
-            answers.flush();
+        } else if (nowNs - responses.flushedNs() > heartbeatNs / 2 && responses.hasRoom()) {
+            responses.heartbeat(nextReport() - 1);
+            responses.flush();
         }
     }
 
@@ -370,7 +370,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     @Override
     public void onNotSent(final long request) {
-        answers.execute(() -> {
+        responses.execute(() -> {
             if (state == State.ACTIVE) {
                 gate.onNotSent(request);
             }
@@ -379,17 +379,17 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     @Override
     public void onInstrumentStatus(final long timeNs, final int instrumentId, final InstrumentState instrumentState) {
-        answers.execute(() -> {
+        responses.execute(() -> {
             if (follows(instrumentId)) {
-                answers.instrumentStatus(timeNs, instrumentId, instrumentState);
+                responses.instrumentStatus(timeNs, instrumentId, instrumentState);
             }
         });
     }
 
     @Override
     public void onFuturesEntry(final FuturesEntry entry) {
-        answers.execute(() -> {
-            if (answers.isOverflowing()) {
+        responses.execute(() -> {
+            if (responses.isOverflowing()) {
                 logout(SessionCode.TOO_SLOW);
             } else if (state == State.ACTIVE) {
                 queries.onFuturesEntry(entry);
@@ -399,7 +399,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     @Override
     public void onMark(final Mark mark) {
-        answers.execute(() -> {
+        responses.execute(() -> {
             if (state == State.ACTIVE) {
                 queries.onMark(mark);
             }
@@ -408,10 +408,10 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     @Override
     public void onRulesChanged(final int instrumentId) {
-        answers.execute(() -> {
+        responses.execute(() -> {
             final Instrument instrument = server.catalogue().instrument(instrumentId);
             if (instrument != null && follows(instrumentId)) {
-                answers.rules(instrument);
+                responses.rules(instrument);
             }
         });
     }
@@ -422,11 +422,11 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     @Override
     public void onAuctionIndication(final byte[] frame) {
-        answers.execute(() -> {
+        responses.execute(() -> {
             // A slow client misses it; the next one replaces it anyway.
-            if (state == State.ACTIVE && answers.hasRoom()) {
-                System.arraycopy(frame, 0, answers.frame().bytes(), 0, frame.length);
-                answers.write(frame.length);
+            if (state == State.ACTIVE && responses.hasRoom()) {
+                System.arraycopy(frame, 0, responses.frame().bytes(), 0, frame.length);
+                responses.write(frame.length);
             }
         });
     }
@@ -444,13 +444,13 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         if (state != State.ACTIVE) {
             return;
         }
-        while (answers.hasRoom()) {
-            final int length = reports.read(answers.frame().bytes());
+        while (responses.hasRoom()) {
+            final int length = reports.read(responses.frame().bytes());
             if (length == 0) {
                 break;
             }
-            gate.stamp(answers.frame().buffer());
-            answers.report(length);
+            gate.stamp(responses.frame().buffer());
+            responses.report(length);
         }
         if (reports.failure() == SessionCode.REPORTS_GONE) {
             reject(SessionCode.REPORTS_GONE.value(), reports.oldestNumber());
@@ -459,7 +459,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         } else {
             queries.send();
             subscriptions.send();
-            answers.flush();
+            responses.flush();
         }
     }
 }

@@ -16,18 +16,18 @@ final class FuturesPublisher {
     private static final int MICRO = 1_000_000;
 
     private final Frame frame;
-    private final AnswerPublisher answers;
+    private final ResponsePublisher responses;
 
-    FuturesPublisher(final AnswerPublisher answers) {
-        this.answers = answers;
-        frame = answers.frame();
+    FuturesPublisher(final ResponsePublisher responses) {
+        this.responses = responses;
+        frame = responses.frame();
     }
 
     void wallet(final long queryId, final long eventSequence, final FuturesAccount.Wallet it) {
         new FuturesWalletEncoder().wrapAndApplyHeader(frame.begin(FuturesWalletEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .queryId(queryId).eventSequence(eventSequence).balance(it.balance()).equity(it.equity()).available(it.available())
             .withdrawable(it.withdrawable()).assetId(it.assetId());
-        answers.write(frame.length());
+        responses.write(frame.length());
     }
 
     void position(final long queryId, final long eventSequence, final FuturesAccount.Position it) {
@@ -37,7 +37,7 @@ final class FuturesPublisher {
             .liquidationPrice(it.liquidationMicroTicks() / MICRO).isolatedBalance(held.isolatedBalance())
             .initialMargin(it.positionMargin() + it.orderMargin()).maintenanceMargin(held.maintenance())
             .instrumentId(held.instrumentId()).leverage(held.leverage()).isIsolated((short) (held.isIsolated() ? 1 : 0));
-        answers.write(frame.length());
+        responses.write(frame.length());
     }
 
     void update(final FuturesEntry it) {
@@ -49,7 +49,7 @@ final class FuturesPublisher {
             .walletBalance(it.walletBalance()).isolatedBalance(held.isolatedBalance()).quantity(held.lots()).cost(held.cost())
             .maintenanceMargin(held.maintenance()).assetId(it.assetId()).instrumentId(held.instrumentId()).leverage(
             held.leverage()).isIsolated((short) (held.isIsolated() ? 1 : 0)).cause(PositionCause.get(it.cause().value()));
-        answers.write(frame.length());
+        responses.write(frame.length());
     }
 
     void mark(final Mark it) {
@@ -57,6 +57,6 @@ final class FuturesPublisher {
             .timeNs(it.timestampNs()).markPrice(it.markTicks()).indexPrice(it.indexTicks()).fundingRate(it.nextRate())
             .nextFundingTimeNs(it.nextRoundNs()).openInterest(it.openInterestLots()).instrumentId(it.instrumentId())
             .isStale((short) (it.isStale() ? 1 : 0));
-        answers.write(frame.length());
+        responses.write(frame.length());
     }
 }

@@ -21,13 +21,13 @@ final class OpenOrderList {
         this.reader = reader;
     }
 
-    void send(final AnswerPublisher answers) {
+    void send(final ResponsePublisher responses) {
         if (orders == null) {
             snapshot.catchUp(reader);
             orders = snapshot.isComplete(reader) ? snapshot.orders() : null;
         }
-        while (orders != null && sentCount < orders.size() && answers.hasRoom()) {
-            answers.openOrder(queryId, orders.get(sentCount));
+        while (orders != null && sentCount < orders.size() && responses.hasRoom()) {
+            responses.openOrder(queryId, orders.get(sentCount));
             sentCount++;
         }
     }

@@ -21,7 +21,7 @@ import io.bourse.trading.SubscribeDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers the queries of one connection, one at a time. Runs on its event loop. */
+/** Responds to the queries of one connection, one at a time. Runs on its event loop. */
 final class Queries {
     private record Retransmission(long queryId, long firstReport, int count, ReportReader reader) {
         int sentCount() {
@@ -32,7 +32,7 @@ final class Queries {
     private final ClientConnection connection;
     private final BinaryServer server;
     private final RequestGate gate;
-    private final AnswerPublisher answers;
+    private final ResponsePublisher responses;
     private final FuturesPublisher futures;
     private final PositionUpdates positionUpdates;
     private final Subscriptions subscriptions;
@@ -46,14 +46,14 @@ final class Queries {
     private volatile boolean isClosed;
 
     Queries(
-        final ClientConnection connection, final BinaryServer server, final RequestGate gate, final AnswerPublisher answers,
+        final ClientConnection connection, final BinaryServer server, final RequestGate gate, final ResponsePublisher responses,
         final Subscriptions subscriptions) {
         this.subscriptions = subscriptions;
         this.connection = connection;
         this.server = server;
         this.gate = gate;
-        this.answers = answers;
-        futures = new FuturesPublisher(answers);
+        this.responses = responses;
+        futures = new FuturesPublisher(responses);
         positionUpdates = new PositionUpdates(futures::update);
     }
 
@@ -75,18 +75,18 @@ final class Queries {
 
     /** A slow client misses a mark, which the next one replaces. */
     void onMark(final Mark mark) {
-        if (wantsPerpetuals && answers.hasRoom()) {
+        if (wantsPerpetuals && responses.hasRoom()) {
             futures.mark(mark);
         }
     }
 
     void positions(final long queryId) {
         if (beginQuery(queryId)) {
-            withCatalogue(queryId, () -> answerPositions(queryId));
+            withCatalogue(queryId, () -> sendPositions(queryId));
         }
     }
 
-    private void answerPositions(final long queryId) {
+    private void sendPositions(final long queryId) {
         wantsPositions = true;
         positionUpdates.hold();
         Futures.account(server.requests(), server.catalogue(), connection.accountId(), false)
@@ -99,7 +99,7 @@ final class Queries {
             account.positions().forEach(it -> futures.position(queryId, account.eventSequence(), it));
             endQuery(queryId, account.reportNumber(), account.wallets().size() + account.positions().size(),
                 ResultCode.OK.value());
-        }, answers);
+        }, responses);
     }
 
     void openOrders(final long queryId) {
@@ -119,12 +119,12 @@ final class Queries {
             openOrders = new OpenOrderList(
                 queryId, snapshot, server.clients().reports(connection.accountId(), snapshot.firstReport(), connection::wake));
             send();
-        }, answers);
+        }, responses);
     }
 
     private void sendOpenOrders() {
         final OpenOrderList list = openOrders;
-        list.send(answers);
+        list.send(responses);
         if (list.isSent()) {
             endQuery(list.queryId, list.snapshot.newestReport(), list.sentCount(), ResultCode.OK.value());
         } else if (list.reader.failure() != null) {
@@ -141,27 +141,27 @@ final class Queries {
                 endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
                 return;
             }
-            protections.quoteSets().forEach(set -> answers.protection(queryId, set));
+            protections.quoteSets().forEach(set -> responses.protection(queryId, set));
             endQuery(queryId, protections.reportNumber(), protections.quoteSets().size(), ResultCode.OK.value());
-        }, answers);
+        }, responses);
     }
 
     void balances(final long queryId) {
         if (beginQuery(queryId)) {
-            withCatalogue(queryId, () -> answerBalances(queryId));
+            withCatalogue(queryId, () -> sendBalances(queryId));
         }
     }
 
-    private void answerBalances(final long queryId) {
+    private void sendBalances(final long queryId) {
         server.requests().balances(connection.accountId()).whenCompleteAsync((balances, failure) -> {
             if (failure != null) {
                 endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
                 return;
             }
             balances.balances().forEach(balance ->
-                answers.balance(queryId, balance, server.catalogue().asset(balance.assetId())));
+                responses.balance(queryId, balance, server.catalogue().asset(balance.assetId())));
             endQuery(queryId, balances.reportNumber(), balances.balances().size(), balances.code().value());
-        }, answers);
+        }, responses);
     }
 
     void instruments(final long queryId, final boolean arePerpetuals) {
@@ -170,25 +170,25 @@ final class Queries {
                 wantsInstruments |= !arePerpetuals;
                 wantsPerpetuals |= arePerpetuals;
                 final var instruments = arePerpetuals ? server.catalogue().perpetuals() : server.catalogue().instruments();
-                instruments.forEach(instrument -> answers.instrument(queryId, instrument));
+                instruments.forEach(instrument -> responses.instrument(queryId, instrument));
                 endQuery(queryId, 0, instruments.size(), ResultCode.OK.value());
             });
         }
     }
 
-    /** A gateway that has just started answers only when it knows all assets and instruments. */
-    private void withCatalogue(final long queryId, final Runnable answer) {
+    /** A gateway that has just started responds only when it knows all assets and instruments. */
+    private void withCatalogue(final long queryId, final Runnable response) {
         if (server.catalogue().isRead()) {
-            answer.run();
+            response.run();
             return;
         }
         server.catalogue().whenRead().whenCompleteAsync((nothing, failure) -> {
             if (server.catalogue().isRead()) {
-                answer.run();
+                response.run();
             } else {
                 endQuery(queryId, 0, 0, SessionCode.BUSY.value());
             }
-        }, answers);
+        }, responses);
     }
 
     void subscribe(final SubscribeDecoder request) {
@@ -199,11 +199,12 @@ final class Queries {
         // Read first: the catalogue may become complete between the two calls.
         final boolean knowsAllInstruments = server.catalogue().isRead();
         if (server.catalogue().instrument(instrumentId) == null) {
-            answers.noBook(instrumentId, knowsAllInstruments ? ResultCode.UNKNOWN_INSTRUMENT.value() : SessionCode.BUSY.value());
+            responses.noBook(instrumentId,
+                knowsAllInstruments ? ResultCode.UNKNOWN_INSTRUMENT.value() : SessionCode.BUSY.value());
         } else if (request.nextTrade() < 0 || nextUpdateId < 0 || depth == BookDepth.NULL_VAL || depth == BookDepth.SBE_UNKNOWN) {
-            answers.noBook(instrumentId, SessionCode.INVALID_FIELD.value());
+            responses.noBook(instrumentId, SessionCode.INVALID_FIELD.value());
         } else if (!gate.mayQuery()) {
-            answers.noBook(instrumentId, SessionCode.THROTTLED.value());
+            responses.noBook(instrumentId, SessionCode.THROTTLED.value());
         } else {
             subscriptions.subscribe(instrumentId, depth, nextUpdateId, request.nextTrade());
         }
@@ -212,7 +213,7 @@ final class Queries {
     /** The range must end before {@code nextReport}, so that the client can tell repeated reports from new ones. */
     void retransmit(final RetransmitRequestDecoder request, final long nextReport) {
         if (request.firstReport() < 1 || request.count() < 1 || request.firstReport() > nextReport - request.count()) {
-            answers.queryDone(request.queryId(), 0, 0, SessionCode.INVALID_FIELD.value());
+            responses.queryDone(request.queryId(), 0, 0, SessionCode.INVALID_FIELD.value());
         } else if (beginQuery(request.queryId())) {
             retransmission = new Retransmission(request.queryId(), request.firstReport(), request.count(),
                 server.clients().reports(connection.accountId(), request.firstReport(), connection::wake));
@@ -225,11 +226,11 @@ final class Queries {
         if (openOrders != null) {
             sendOpenOrders();
         }
-        while (retransmission != null && answers.hasRoom()) {
-            final int length = retransmission.reader.read(answers.frame().bytes());
+        while (retransmission != null && responses.hasRoom()) {
+            final int length = retransmission.reader.read(responses.frame().bytes());
             final SessionCode failure = retransmission.reader.failure();
             if (length > 0) {
-                answers.write(length);
+                responses.write(length);
             } else if (failure == null) {
                 return;
             }
@@ -257,7 +258,7 @@ final class Queries {
 
     private boolean beginQuery(final long queryId) {
         if (isQuerying || !gate.mayQuery()) {
-            answers.queryDone(queryId, 0, 0, (isQuerying ? SessionCode.BUSY : SessionCode.THROTTLED).value());
+            responses.queryDone(queryId, 0, 0, (isQuerying ? SessionCode.BUSY : SessionCode.THROTTLED).value());
             return false;
         }
         isQuerying = true;
@@ -267,7 +268,7 @@ final class Queries {
     private void endQuery(final long queryId, final long newestReport, final int count, final int code) {
         isQuerying = false;
         closeReaders();
-        answers.queryDone(queryId, newestReport, count, code);
+        responses.queryDone(queryId, newestReport, count, code);
         positionUpdates.release();
     }
 }

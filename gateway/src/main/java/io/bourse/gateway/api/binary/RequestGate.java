@@ -22,7 +22,7 @@ final class RequestGate {
     private static final int TIMES = Frame.BODY + 8 + RequestDoneDecoder.sendTimeNsEncodingOffset();
 
     private final EpochNanoClock clock = new OffsetEpochNanoClock();
-    private final AnswerPublisher answers;
+    private final ResponsePublisher responses;
     private final int sessionId;
     private final boolean mayTrade;
     private final RequestBudget budget;
@@ -30,16 +30,16 @@ final class RequestGate {
     private final RequestBudget queryBudget;
     private RequestTimes times;
     private long lastRequest;
-    private long answeredRequest;
+    private long respondedRequest;
 
     RequestGate(
-        final AnswerPublisher answers, final int sessionId, final boolean mayTrade, final long lastRequest,
+        final ResponsePublisher responses, final int sessionId, final boolean mayTrade, final long lastRequest,
         final int requestsPerSecond) {
         this.mayTrade = mayTrade;
-        this.answers = answers;
+        this.responses = responses;
         this.sessionId = sessionId;
         this.lastRequest = lastRequest;
-        answeredRequest = lastRequest;
+        respondedRequest = lastRequest;
         final long nowNs = System.nanoTime();
         budget = new RequestBudget(requestsPerSecond, nowNs);
         cancelBudget = new RequestBudget(RequestBudget.CANCEL_FACTOR * requestsPerSecond, nowNs);
@@ -54,12 +54,12 @@ final class RequestGate {
     /** Whether a request, which counts as {@code weight} requests, is accepted; if not, the client receives the reason. */
     boolean mayRequest(final long request, final long sendTimeNs, final boolean isCancel, final int weight) {
         if (!mayTrade || request <= lastRequest) {
-            answers.refused(request, sendTimeNs, mayTrade ? SessionCode.NUMBER_TOO_LOW : SessionCode.SCOPE_MISSING, 0);
+            responses.refused(request, sendTimeNs, mayTrade ? SessionCode.NUMBER_TOO_LOW : SessionCode.SCOPE_MISSING, 0);
             return false;
         }
         final long waitNs = (isCancel ? cancelBudget : budget).take(System.nanoTime(), weight);
         if (waitNs > 0) {
-            answers.refused(request, sendTimeNs, SessionCode.THROTTLED, (int) TimeUnit.NANOSECONDS.toMillis(waitNs) + 1);
+            responses.refused(request, sendTimeNs, SessionCode.THROTTLED, (int) TimeUnit.NANOSECONDS.toMillis(waitNs) + 1);
             return false;
         }
         if (times == null) {
@@ -79,17 +79,17 @@ final class RequestGate {
     }
 
     /** Whether the last request that was sent to the cluster has its response. Responses come in order. */
-    boolean isAllAnswered() {
-        return answeredRequest >= lastRequest;
+    boolean hasAllResponses() {
+        return respondedRequest >= lastRequest;
     }
 
     void onNotSent(final long request) {
-        answeredRequest = Math.max(answeredRequest, request);
+        respondedRequest = Math.max(respondedRequest, request);
         refuse(request, SessionCode.NO_LEADER, NO_LEADER_RETRY_MS);
     }
 
     /**
-     * Adds the times that only this connection knows to the answer to one of its requests. The clocks of the gateway and the
+     * Adds the times that only this connection knows to the response to one of its requests. The clocks of the gateway and the
      * leader differ even on one host, so the time of the log bounds both times of the gateway.
      */
     void stamp(final UnsafeBuffer frame) {
@@ -97,7 +97,7 @@ final class RequestGate {
             final long logTimeNs = frame.getLong(LOG_TIME, ByteOrder.LITTLE_ENDIAN);
             if (times != null && frame.getInt(SESSION, ByteOrder.LITTLE_ENDIAN) == sessionId) {
                 final long request = frame.getLong(REQUEST, ByteOrder.LITTLE_ENDIAN);
-                answeredRequest = Math.max(answeredRequest, request);
+                respondedRequest = Math.max(respondedRequest, request);
                 frame.putLong(TIMES, times.sendTimeNs(request), ByteOrder.LITTLE_ENDIAN);
                 frame.putLong(TIMES + 8, Math.min(times.receivedTimeNs(request), logTimeNs), ByteOrder.LITTLE_ENDIAN);
             }
@@ -108,6 +108,6 @@ final class RequestGate {
     void refuse(final long request, final SessionCode code, final int retryAfterMs) {
         // There are no times if the request was received on an earlier connection.
         final long sendTimeNs = times == null ? 0 : times.sendTimeNs(request);
-        answers.refused(request, sendTimeNs, code, retryAfterMs);
+        responses.refused(request, sendTimeNs, code, retryAfterMs);
     }
 }

@@ -2,7 +2,7 @@ package io.bourse.gateway.api.binary;
 
 /** Times at which the newest requests of a connection were sent and received. Used by one thread. */
 final class RequestTimes {
-    /** Requests that are remembered; older ones are answered without times. */
+    /** Requests that are remembered; older ones get their responses without times. */
     private static final int CAPACITY = 256;
     private static final int WORDS = 3;
 

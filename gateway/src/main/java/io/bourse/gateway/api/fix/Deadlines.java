@@ -65,7 +65,7 @@ final class Deadlines {
     }
 
     private static boolean addsRisk(final Message request) {
-        return switch (Answers.type(request)) {
+        return switch (Responses.type(request)) {
             case MsgType.NEW_ORDER_SINGLE, MsgType.NEW_ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> true;
             case MsgType.MASS_QUOTE -> request.isSetField(DefBidSize.FIELD) || request.isSetField(DefOfferSize.FIELD) ||
                 request.getGroups(NoQuoteSets.FIELD).stream()

@@ -253,7 +253,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         }
     }
 
-    /** The Logon is answered only when the members have a bound above its number. Otherwise the next one could be lower. */
+    /** The Logon gets its response only when the members have a bound above its number. Otherwise the next one could be lower. */
     private void reserveNumbers(final long savedReport, final long newestReport, final long lastBound) {
         final SentNumbers numbers = new SentNumbers(lastBound, logon.numbering(lastRequest), !logon.isNumber(),
             bound -> server.cluster().skip(accountId, logon.numbersSessionId(), bound));

@@ -18,7 +18,7 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
 
     private static final byte SEPARATOR = 1;
     private static final byte[] FIRST_BEGIN = "8=FIX.4.4\u0001".getBytes(StandardCharsets.US_ASCII);
-    /** Later messages may have any version, so that the session can answer a wrong one with a Logout. */
+    /** Later messages may have any version, so that the session can respond to a wrong one with a Logout. */
     private static final byte[] BEGIN = "8=FIX".getBytes(StandardCharsets.US_ASCII);
     private static final int BEGIN_LENGTH_MAX = 16;
     private static final byte[] LENGTH = "9=".getBytes(StandardCharsets.US_ASCII);

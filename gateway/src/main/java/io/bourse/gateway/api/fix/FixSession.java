@@ -69,7 +69,7 @@ final class FixSession extends ApplicationAdapter {
     /** The newest one. */
     private Logon logon;
     private int numbering;
-    /** MsgSeqNum of the answer to the Logon. */
+    /** MsgSeqNum of the response to the Logon. */
     private int firstSentNumber;
     private Future<?> ticks;
     private boolean isEnding;
@@ -99,12 +99,12 @@ final class FixSession extends ApplicationAdapter {
         skipWhileConnected = number -> server.clients().skipWhileConnected(connection, number);
         final Orders orders = server.newOrders(accountId, context.executor());
         queries = server.newQueries(this, accountId, new MarketData(this, server, connection), orders);
-        final SlowAnswers slowAnswers = new SlowAnswers(this);
-        requests = new Requests(this, publisher, orders, queries, slowAnswers, server.catalogue(), lastRequest,
+        final SlowResponses slowResponses = new SlowResponses(this);
+        requests = new Requests(this, publisher, orders, queries, slowResponses, server.catalogue(), lastRequest,
             isAnew ? logon.msgSeqNum() : expected - 1);
         reports = new ReportFlow(this, server.clients().reports(accountId, nextReport, this::wake), newestReport,
             logon.msgSeqNum() == 1 ? ReportFlow.Start.RESET : isAnew ? ReportFlow.Start.OLDER_STORE : ReportFlow.Start.RESUMED,
-            requests, orders, slowAnswers, server.catalogue());
+            requests, orders, slowResponses, server.catalogue());
         progress = new StoredProgress(this, publisher, requests, reports);
         session = QuickFixSessions.create(this, logon.compId(), context.channel().id().asLongText(),
             logon.nextExpected() != 0 || logon.msgSeqNum() == 1, early);
@@ -124,10 +124,10 @@ final class FixSession extends ApplicationAdapter {
     }
 
     /**
-     * Answers the Logon.
+     * Responds to the Logon.
      *
      * @param isFirst     the exchange has no position in the reports for this client yet
-     * @param firstNumber MsgSeqNum of the answer
+     * @param firstNumber MsgSeqNum of the response
      * @param numbers     null if they are not kept
      */
     void start(final boolean isFirst, final int firstNumber, final SentNumbers numbers) {
@@ -163,7 +163,7 @@ final class FixSession extends ApplicationAdapter {
         }
     }
 
-    /** Sends a Logout with the reason, and closes when the client has answered or after 2 s. Its other messages are ignored. */
+    /** Sends a Logout with the reason, and closes when the client has responded or after 2 s. Its other messages are ignored. */
     void end(final String reason) {
         if (!isEnding && !isClosed) {
             isEnding = true;
@@ -181,7 +181,7 @@ final class FixSession extends ApplicationAdapter {
     /** Takes no more requests, and runs {@code end} when those that were taken have their responses. */
     void finish(final DrainStep.SendAway away, final Runnable end) {
         inbox.shut();
-        away.afterResponses(context.channel(), requests::isAllAnswered, end);
+        away.afterResponses(context.channel(), requests::hasAllResponses, end);
     }
 
     boolean isClosed() {
@@ -276,7 +276,7 @@ final class FixSession extends ApplicationAdapter {
 
     /** Request number of a message. */
     long number(final Message message) {
-        return RequestNumber.of(numbering, number(message.getHeader()), Answers.type(message).charAt(0));
+        return RequestNumber.of(numbering, number(message.getHeader()), Responses.type(message).charAt(0));
     }
 
     private static int number(final Message.Header header) {
@@ -308,30 +308,30 @@ final class FixSession extends ApplicationAdapter {
 
     @Override
     public void fromApp(final Message message, final SessionID sessionId) throws UnsupportedMessageType, FieldNotFound {
-        final String type = Answers.type(message);
+        final String type = Responses.type(message);
         if (!RequestNumber.isNumbered(type) && !Queries.isQuery(message)) {
             throw new UnsupportedMessageType();
         }
         RequestFields.rejectUnknownFields(message);
         inbox.countAs(RequestFields.weight(message));
         final boolean isForbidden = logon.isReadOnly() && RequestNumber.isNumbered(type);
-        requests.onMessage(message, isLate(message) ? Answers.LATE : isForbidden ? Answers.READ_ONLY : null);
+        requests.onMessage(message, isLate(message) ? Responses.LATE : isForbidden ? Responses.READ_ONLY : null);
     }
 
     @Override
     public void fromAdmin(final Message message, final SessionID sessionId) throws FieldNotFound, RejectLogon {
-        final String type = Answers.type(message);
+        final String type = Responses.type(message);
         if (!MsgType.LOGON.equals(type) && !MsgType.LOGOUT.equals(type)) {
             RequestFields.rejectUnknownFields(message);
         }
         if (isLate(message) && MsgType.LOGON.equals(type)) {
-            throw new RejectLogon(Answers.LATE.getMessage());
+            throw new RejectLogon(Responses.LATE.getMessage());
         } else if (MsgType.LOGON.equals(type) && session.isLoggedOn()) {
             restartNumbers(message);
         } else if (isLate(message)) {
-            refuse(message, NO_REPORT, Answers.LATE, 0);
+            refuse(message, NO_REPORT, Responses.LATE, 0);
         } else if (MsgType.HEARTBEAT.equals(type)) {
-            if (message.getOptionalString(TestReqID.FIELD).filter(reports::onTestAnswered).isPresent()) {
+            if (message.getOptionalString(TestReqID.FIELD).filter(reports::onTestResponse).isPresent()) {
                 progress.onConfirmed(number(message.getHeader()));
             }
         } else if (MsgType.SEQUENCE_RESET.equals(type) && message.getInt(NewSeqNo.FIELD) > session.getExpectedTargetNum()) {
@@ -396,7 +396,7 @@ final class FixSession extends ApplicationAdapter {
         return !isEnding && !isClosed && session.isLoggedOn() && context.channel().isWritable();
     }
 
-    /** Sends new reports, then answers and market data, as long as the client reads them. */
+    /** Sends new reports, then responses and market data, as long as the client reads them. */
     void pump() {
         isWoken.set(false);
         if (!isClosed) {
@@ -417,14 +417,14 @@ final class FixSession extends ApplicationAdapter {
      * @param report 0 if it is not the message for a report
      */
     void refuse(final Message request, final String execId, final RequestError reason, final long report) {
-        final Message answer = Answers.refusal(request, execId, reason);
-        if (reason == Answers.LATE) {
-            send(answer);
+        final Message response = Responses.refusal(request, execId, reason);
+        if (reason == Responses.LATE) {
+            send(response);
             context.executor().execute(() -> end(reason.getMessage()));
         } else if (report == 0) {
-            send(answer);
+            send(response);
         } else {
-            reports.send(answer, report);
+            reports.send(response, report);
         }
     }
 
@@ -438,7 +438,7 @@ final class FixSession extends ApplicationAdapter {
     /** A Logon with NextExpectedMsgSeqNum asks for the missing messages too. */
     @Override
     public void toAdmin(final Message message, final SessionID sessionId) {
-        if (MsgType.RESEND_REQUEST.equals(Answers.type(message)) || MsgType.LOGON.equals(Answers.type(message))) {
+        if (MsgType.RESEND_REQUEST.equals(Responses.type(message)) || MsgType.LOGON.equals(Responses.type(message))) {
             early.onRequested(session.getExpectedTargetNum());
         }
     }

@@ -93,7 +93,7 @@ final class FuturesMessages {
     }
 
     static Message changed(final Message request) {
-        return QueryAnswers.answer(MARGIN_CHANGE_ACK, request, ClOrdID.FIELD, Symbol.FIELD);
+        return QueryResponses.response(MARGIN_CHANGE_ACK, request, ClOrdID.FIELD, Symbol.FIELD);
     }
 
     static Message positionsAck(final Message request, final long eventSequence, final int count) {
@@ -120,7 +120,7 @@ final class FuturesMessages {
 
     static Message wallet(
         final Message request, final long eventSequence, final Asset asset, final FuturesAccount.Wallet wallet, final int count) {
-        final Message report = QueryAnswers.answer(MsgType.COLLATERAL_REPORT, request, CollInquiryID.FIELD);
+        final Message report = QueryResponses.response(MsgType.COLLATERAL_REPORT, request, CollInquiryID.FIELD);
         report.setString(CollRptID.FIELD, eventSequence + "-" + asset.assetId());
         report.setInt(CollStatus.FIELD, CollStatus.ASSIGNED);
         report.setInt(TotNumReports.FIELD, count);
@@ -132,11 +132,11 @@ final class FuturesMessages {
     }
 
     static Message status(final Message request, final Instrument instrument, final Mark mark) {
-        final Message status = QueryAnswers.securityStatus(request, InstrumentState.get(instrument.state().value()));
+        final Message status = QueryResponses.securityStatus(request, InstrumentState.get(instrument.state().value()));
         status.setString(FuturesField.MARK_PX.tag(), instrument.priceText(mark.markTicks()));
         status.setString(FuturesField.INDEX_PX.tag(), instrument.priceText(mark.indexTicks()));
         status.setString(FuturesField.FUNDING_RATE.tag(), Mark.rateText(mark.nextRate()));
-        status.setUtcTimeStamp(FuturesField.NEXT_FUNDING_TIME.tag(), Answers.time(mark.nextRoundNs()));
+        status.setUtcTimeStamp(FuturesField.NEXT_FUNDING_TIME.tag(), Responses.time(mark.nextRoundNs()));
         status.setBoolean(FuturesField.INDEX_STALE.tag(), mark.isStale());
         return status;
     }
@@ -144,7 +144,7 @@ final class FuturesMessages {
     private static Message position(
         final Message request, final long eventSequence, final Instrument instrument, final Holding held) {
         final Message report = aboutPositions(MsgType.POSITION_REPORT, request, eventSequence + "-" + held.instrumentId());
-        Answers.copy(request, report, ClearingBusinessDate.FIELD);
+        Responses.copy(request, report, ClearingBusinessDate.FIELD);
         report.setString(Symbol.FIELD, instrument.symbol());
         report.setString(SettlPrice.FIELD, instrument.priceText(held.markTicks()));
         report.setInt(SettlPriceType.FIELD, SettlPriceType.THEORETICAL);
@@ -154,7 +154,7 @@ final class FuturesMessages {
         if (held.isIsolated()) {
             report.setString(FuturesField.ISOLATED_BALANCE.tag(), instrument.quoteText(held.isolatedBalance()));
         }
-        final Group quantity = Answers.entry(NoPositions.FIELD, PosType.FIELD, LongQty.FIELD, ShortQty.FIELD);
+        final Group quantity = Responses.entry(NoPositions.FIELD, PosType.FIELD, LongQty.FIELD, ShortQty.FIELD);
         quantity.setString(PosType.FIELD, "TOT");
         quantity.setString(LongQty.FIELD, instrument.quantityText(Math.max(0, held.lots())));
         quantity.setString(ShortQty.FIELD, instrument.quantityText(Math.max(0, -held.lots())));
@@ -164,14 +164,14 @@ final class FuturesMessages {
     }
 
     private static Message aboutPositions(final String type, final Message request, final String id) {
-        final Message answer = QueryAnswers.answer(type, request, PosReqID.FIELD, Account.FIELD, AccountType.FIELD);
-        answer.setString(PosMaintRptID.FIELD, id);
-        answer.setInt(PosReqResult.FIELD, PosReqResult.VALID_REQUEST);
-        return answer;
+        final Message response = QueryResponses.response(type, request, PosReqID.FIELD, Account.FIELD, AccountType.FIELD);
+        response.setString(PosMaintRptID.FIELD, id);
+        response.setInt(PosReqResult.FIELD, PosReqResult.VALID_REQUEST);
+        return response;
     }
 
     private static void addAmount(final Message report, final String type, final String amount) {
-        final Group entry = Answers.entry(NoPosAmt.FIELD, PosAmtType.FIELD, PosAmt.FIELD);
+        final Group entry = Responses.entry(NoPosAmt.FIELD, PosAmtType.FIELD, PosAmt.FIELD);
         entry.setString(PosAmtType.FIELD, type);
         entry.setString(PosAmt.FIELD, amount);
         report.addGroup(entry);

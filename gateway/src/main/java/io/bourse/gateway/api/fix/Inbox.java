@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 final class Inbox {
     private static final String MESSAGE_BEGIN = "8=" + FixSession.BEGIN_STRING + '\u0001';
 
-    /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but answers cannot. */
+    /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but responses cannot. */
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
     /** How far a client may be ahead of its budget while a cancel waits. */
     private static final long CREDIT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -149,7 +149,7 @@ final class Inbox {
         }
         try {
             final Message message = MessageSessionUtils.parse(session, text);
-            if ((isShut || owner.isEnding()) && !MsgType.LOGOUT.equals(Answers.type(message))) {
+            if ((isShut || owner.isEnding()) && !MsgType.LOGOUT.equals(Responses.type(message))) {
                 return;
             }
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {
@@ -177,11 +177,11 @@ final class Inbox {
         }
     }
 
-    /** QuickFIX/J does not see that a gap fill has answered its ResendRequest, and never asks for a gap right behind that. */
+    /** QuickFIX/J does not see that a gap fill has responded to its ResendRequest, and never asks for a gap right behind that. */
     private void askForMissing() {
         final int expected = session.getExpectedTargetNum();
         if (early.isUnrequested(expected) && session.isLoggedOn()) {
-            final Message request = Answers.of(MsgType.RESEND_REQUEST);
+            final Message request = Responses.of(MsgType.RESEND_REQUEST);
             request.setInt(BeginSeqNo.FIELD, expected);
             request.setInt(EndSeqNo.FIELD, 0);
             session.send(request);

@@ -97,7 +97,7 @@ record Logon(
         return field(text, GRACE_MS) == null ? otherwise : number(text, GRACE_MS, "DisconnectGraceMs", 0, GRACE_MS_MAX);
     }
 
-    /** The SenderCompID of any message, to which an answer is addressed. */
+    /** The SenderCompID of any message, to which a response is addressed. */
     static String compId(final String text) {
         final String compId = field(text, SenderCompID.FIELD);
         return compId == null || compId.isEmpty() ? "?" : compId;

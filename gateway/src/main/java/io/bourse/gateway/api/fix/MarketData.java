@@ -262,7 +262,7 @@ final class MarketData implements Subscriptions.Output {
         final List<MarketView> views = books.remove(instrumentId).views;
         execute(() -> views.forEach(view -> {
             remove(view.terms.id());
-            session.send(QueryAnswers.refusal(view.terms.request(), ServerCode.BUSY.error("Subscribe again.")));
+            session.send(QueryResponses.refusal(view.terms.request(), ServerCode.BUSY.error("Subscribe again.")));
         }));
     }
 

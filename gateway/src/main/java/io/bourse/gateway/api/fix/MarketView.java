@@ -63,9 +63,9 @@ final class MarketView {
 
     /** The messages that bring the client up to date with a book, which has last changed at a time. */
     List<Message> update(final List<Levels> book, final List<Trade> trades, final long timeNs) {
-        time = Answers.time(timeNs);
-        final Message snapshot = QueryAnswers.answer(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, terms.request, MDReqID.FIELD);
-        final Message changes = QueryAnswers.answer(MsgType.MARKET_DATA_INCREMENTAL_REFRESH, terms.request, MDReqID.FIELD);
+        time = Responses.time(timeNs);
+        final Message snapshot = QueryResponses.response(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, terms.request, MDReqID.FIELD);
+        final Message changes = QueryResponses.response(MsgType.MARKET_DATA_INCREMENTAL_REFRESH, terms.request, MDReqID.FIELD);
         final List<Levels> sides = book.stream().filter(side -> terms.types.indexOf(side.type) >= 0).toList();
         if (!needsSnapshot) {
             sides.forEach(side -> addChanges(side, changes));
@@ -143,13 +143,13 @@ final class MarketView {
     private Group entry(final Trade trade) {
         final Group entry = change(MDUpdateAction.NEW, MDEntryType.TRADE, trade.priceTicks, trade.quantityLots);
         entry.setString(MDEntryID.FIELD, Long.toString(trade.tradeId));
-        setTime(entry, Answers.time(trade.timeNs));
+        setTime(entry, Responses.time(trade.timeNs));
         entry.setString(Text.FIELD, trade.takerSide);
         return entry;
     }
 
     private Group change(final char action, final char type, final long ticks, final long lots) {
-        final Group entry = Answers.entry(NoMDEntries.FIELD, MDUpdateAction.FIELD, MDEntryType.FIELD, MDEntryID.FIELD,
+        final Group entry = Responses.entry(NoMDEntries.FIELD, MDUpdateAction.FIELD, MDEntryType.FIELD, MDEntryID.FIELD,
             Symbol.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD, MDEntryDate.FIELD, MDEntryTime.FIELD, Text.FIELD);
         entry.setChar(MDUpdateAction.FIELD, action);
         entry.setString(Symbol.FIELD, instrument.symbol());

@@ -221,7 +221,7 @@ final class Orders {
         return cluster.openOrder(accountId, orderId, orderId == 0 ? clientOrderId : "");
     }
 
-    /** Prefers the cached state, so that an answer agrees with the reports that the client has. */
+    /** Prefers the cached state, so that a response agrees with the reports that the client has. */
     private CompletableFuture<FixOrder> open(final OrderPage page) {
         final OpenOrder open = page.orders().getFirst();
         return catalogue.awaited(open.instrumentId()).thenApplyAsync(instrument ->
@@ -239,7 +239,7 @@ final class Orders {
 
     /** Finds the newest list with a ListID; null if there is none. Only PostgreSQL has these ids. */
     CompletableFuture<FixList> findList(final String listId) {
-        // The answer to any query says which events PostgreSQL must have.
+        // The response to any query says which events PostgreSQL must have.
         return cluster.balances(accountId).thenCompose(now -> workers.submit(() -> {
             ReadYourWrites.await(storedOrders, now.eventSequence());
             return storedOrders.list(accountId, 0, listId).orElse(null);

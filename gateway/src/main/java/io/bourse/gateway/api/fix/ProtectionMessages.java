@@ -26,17 +26,17 @@ final class ProtectionMessages {
 
     /** It comes without a request, so it has only the standard fields that every client's dictionary knows. */
     static Message triggered(final int quoteSetId) {
-        final Message message = Answers.of(MsgType.MASS_QUOTE_ACK);
+        final Message message = Responses.of(MsgType.MASS_QUOTE_ACK);
         message.setInt(QuoteStatus.FIELD, QuoteStatus.REMOVED_FROM_MARKET);
         message.setString(Text.FIELD, "PROTECTION: A fill has reached a limit. Set the protection again before you quote.");
-        final Group set = Answers.entry(NoQuoteSets.FIELD, QuoteSetID.FIELD);
+        final Group set = Responses.entry(NoQuoteSets.FIELD, QuoteSetID.FIELD);
         set.setInt(QuoteSetID.FIELD, quoteSetId);
         message.addGroup(set);
         return message;
     }
 
     static Message status(final Message request, final Protections protections) {
-        final Message message = Answers.of(MsgType.MASS_QUOTE_ACK);
+        final Message message = Responses.of(MsgType.MASS_QUOTE_ACK);
         request.getOptionalString(QuoteStatusReqID.FIELD).ifPresent(id -> message.setString(QuoteReqID.FIELD, id));
         message.setInt(QuoteStatus.FIELD, QuoteStatus.QUERY);
         protections.quoteSets().forEach(set -> message.addGroup(entry(set)));
@@ -44,7 +44,7 @@ final class ProtectionMessages {
     }
 
     private static Group entry(final Protections.Status set) {
-        final Group entry = Answers.entry(NoQuoteSets.FIELD, QuoteSetID.FIELD, RequestFields.WINDOW_MS, RequestFields.MAX_LOTS,
+        final Group entry = Responses.entry(NoQuoteSets.FIELD, QuoteSetID.FIELD, RequestFields.WINDOW_MS, RequestFields.MAX_LOTS,
             RequestFields.MAX_FILLS, RequestFields.MAX_NET_LOTS, IS_TRIGGERED, WINDOW_LOTS, WINDOW_FILLS, WINDOW_NET_LOTS);
         entry.setInt(QuoteSetID.FIELD, set.quoteSetId());
         entry.setString(RequestFields.WINDOW_MS, Long.toString(TimeUnit.NANOSECONDS.toMillis(set.limits().windowNs())));

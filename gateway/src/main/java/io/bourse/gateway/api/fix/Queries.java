@@ -50,8 +50,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /**
- * Answers the messages that ask for lists and market data. A long answer is read page by page as the client takes it, and there
- * is one at a time. Runs on the event loop of the connection; pages are read on other threads.
+ * Responds to the messages that ask for lists and market data. A long response is read page by page as the client takes it, and
+ * there is one at a time. Runs on the event loop of the connection; pages are read on other threads.
  */
 final class Queries {
     static final Set<String> TYPES = Set.of(MsgType.MARKET_DATA_REQUEST, MsgType.SECURITY_LIST_REQUEST,
@@ -62,7 +62,7 @@ final class Queries {
     private static final int TRADES_OF_PAGE = 500;
 
     /**
-     * A part of an answer.
+     * A part of a response.
      *
      * @param messages runs on the event loop, just before they are sent
      * @param next     reads the part after this one; null after the last
@@ -91,8 +91,8 @@ final class Queries {
     private final FuturesQueries futures;
     private final PositionUpdates positionUpdates;
     private final long accountId;
-    /** The request whose answer is being sent; null for none. */
-    private Message answered;
+    /** The request whose response is being sent; null for none. */
+    private Message responded;
     /** Null while a page is being read. */
     private Callable<Page> nextPage;
 
@@ -116,13 +116,13 @@ final class Queries {
 
     /** Whether a message changes nothing, and therefore has no request number. */
     static boolean isQuery(final Message message) {
-        final String type = Answers.type(message);
+        final String type = Responses.type(message);
         return TYPES.contains(type) || MsgType.ORDER_STATUS_REQUEST.equals(type) || MsgType.LIST_STATUS_REQUEST.equals(type);
     }
 
-    /** Answers a message of one of the {@link #TYPES}. */
-    void answer(final Message request) throws FieldNotFound {
-        switch (Answers.type(request)) {
+    /** Responds to a message of one of the {@link #TYPES}. */
+    void respond(final Message request) throws FieldNotFound {
+        switch (Responses.type(request)) {
             case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(request);
             case MsgType.SECURITY_STATUS_REQUEST -> securityStatus(request);
             case MsgType.SECURITY_LIST_REQUEST -> begin(request, securityList(request));
@@ -153,12 +153,12 @@ final class Queries {
         marketData.close();
     }
 
-    boolean isAnswering() {
-        return answered != null;
+    boolean isResponding() {
+        return responded != null;
     }
 
     private void requireIdle() {
-        if (isAnswering()) {
+        if (isResponding()) {
             throw ServerCode.BUSY.error("The answer to an earlier request is not complete yet.");
         }
     }
@@ -173,7 +173,7 @@ final class Queries {
 
     private void begin(final Message request, final Callable<Page> firstPage) {
         requireIdle();
-        answered = request;
+        responded = request;
         nextPage = firstPage;
         send();
     }
@@ -183,10 +183,10 @@ final class Queries {
             page.messages.get().forEach(session::send);
             nextPage = page.next;
         } else {
-            session.send(QueryAnswers.refusal(answered, RequestErrors.of(failure)));
+            session.send(QueryResponses.refusal(responded, RequestErrors.of(failure)));
         }
         positionUpdates.release();
-        answered = nextPage == null ? null : answered;
+        responded = nextPage == null ? null : responded;
         send();
     }
 
@@ -203,9 +203,9 @@ final class Queries {
         if (instrument.isPerpetual()) {
             session.whenComplete(cluster.perpetuals().market(instrument.instrumentId()), (market, failure) -> session.send(
                 failure == null ? FuturesMessages.status(request, instrument, market.mark()) :
-                QueryAnswers.refusal(request, RequestErrors.of(failure))));
+                QueryResponses.refusal(request, RequestErrors.of(failure))));
         } else {
-            session.send(QueryAnswers.securityStatus(request, InstrumentState.get(instrument.state().value())));
+            session.send(QueryResponses.securityStatus(request, InstrumentState.get(instrument.state().value())));
         }
     }
 
@@ -228,7 +228,7 @@ final class Queries {
 
     void onInstrumentStatus(final int instrumentId, final InstrumentState state) {
         if (statusRequests.containsKey(instrumentId)) {
-            session.send(QueryAnswers.securityStatus(statusRequests.get(instrumentId), state));
+            session.send(QueryResponses.securityStatus(statusRequests.get(instrumentId), state));
         }
     }
 
@@ -245,7 +245,7 @@ final class Queries {
 
     private static Page securities(final Message request, final List<Instrument> all, final int from) {
         final int to = Math.min(all.size(), from + SECURITIES_OF_MESSAGE);
-        return new Page(List.of(QueryAnswers.securityList(request, all, from, to)),
+        return new Page(List.of(QueryResponses.securityList(request, all, from, to)),
             to == all.size() ? null : () -> securities(request, all, to));
     }
 
@@ -284,11 +284,11 @@ final class Queries {
 
     /** Reports may have been sent since the orders were read, and a status must not take them back. */
     private List<Message> statuses(final Message request, final List<FixOrder> open) {
-        return open.stream().map(order -> QueryAnswers.massStatus(request, orders.newest(order))).toList();
+        return open.stream().map(order -> QueryResponses.massStatus(request, orders.newest(order))).toList();
     }
 
     private List<Message> lastStatuses(final Message request, final List<FixOrder> open) {
-        final List<Message> reports = open.isEmpty() ? List.of(QueryAnswers.noOrders(request)) : statuses(request, open);
+        final List<Message> reports = open.isEmpty() ? List.of(QueryResponses.noOrders(request)) : statuses(request, open);
         reports.getLast().setBoolean(LastRptRequested.FIELD, true);
         return reports;
     }
@@ -305,7 +305,8 @@ final class Queries {
             dates.size() < 2 ? Long.MAX_VALUE : timeNs(dates.getLast(), true));
         return () -> {
             readYourWrites.awaitAccount(accountId);
-            return new Page(List.of(QueryAnswers.tradesAck(request, TradeRequestStatus.ACCEPTED)), () -> trades(trades, 0, 0, 0));
+            return new Page(List.of(QueryResponses.tradesAck(request, TradeRequestStatus.ACCEPTED)),
+                () -> trades(trades, 0, 0, 0));
         };
     }
 
@@ -324,7 +325,7 @@ final class Queries {
     /** The trades of one instrument from an id on. {@code count} were sent before them. */
     private Page trades(final Trades wanted, final int index, final long fromTradeId, final int count) {
         if (index == wanted.instruments.size()) {
-            final Message end = QueryAnswers.tradesAck(wanted.request, TradeRequestStatus.COMPLETED);
+            final Message end = QueryResponses.tradesAck(wanted.request, TradeRequestStatus.COMPLETED);
             end.setInt(TotNumTradeReports.FIELD, count);
             return new Page(List.of(end), null);
         }
@@ -332,7 +333,7 @@ final class Queries {
         final List<OwnTradeRow> rows = history.ownTrades(new OwnTradesQuery(accountId, instrument.instrumentId(),
             wanted.orderId, fromTradeId, Long.MAX_VALUE, wanted.fromNs, wanted.toNs, true), TRADES_OF_PAGE);
         final long nextId = rows.size() < TRADES_OF_PAGE ? 0 : rows.getLast().tradeId() + 1;
-        final List<Message> reports = rows.stream().map(row -> QueryAnswers.trade(wanted.request, instrument, row)).toList();
+        final List<Message> reports = rows.stream().map(row -> QueryResponses.trade(wanted.request, instrument, row)).toList();
         return new Page(reports, () -> trades(wanted, nextId == 0 ? index + 1 : index, nextId, count + reports.size()));
     }
 }

@@ -50,7 +50,7 @@ record References(Map<Integer, String> values) {
 
     /** Sets the fields that the response may have, and returns it. */
     Message addTo(final Message response) {
-        for (final int tag : ALLOWED.getOrDefault(Answers.type(response), List.of())) {
+        for (final int tag : ALLOWED.getOrDefault(Responses.type(response), List.of())) {
             if (values.containsKey(tag)) {
                 response.setString(tag, values.get(tag));
             }

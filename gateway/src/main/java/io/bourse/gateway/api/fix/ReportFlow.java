@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * Sends the reports of the account in order, starting with the first one that the client has not confirmed. A client confirms
- * reports by its answers to TestRequests, whose id is the number of the next report. Runs on the event loop of the connection.
+ * reports by its responses to TestRequests, whose id is the number of the next report. Runs on the event loop of the connection.
  */
 final class ReportFlow {
     /** Pauses before the next attempt, when an instrument is not known yet, and after a failed query. */
@@ -49,7 +49,7 @@ final class ReportFlow {
     private final ReportReader reader;
     private final Reports reports;
     private final Orders orders;
-    private final SlowAnswers slowAnswers;
+    private final SlowResponses slowResponses;
     private final Catalogue catalogue;
     private final Start start;
     /** Earlier connections have confirmed the reports below this one. */
@@ -60,7 +60,7 @@ final class ReportFlow {
     /** The newest report whose order has been looked up. */
     private long lookedUpReport;
 
-    /** The held report for which the engine was asked where its command ends, and the answer: no later than this report. */
+    /** The held report for which the engine was asked where its command ends, and the response: no later than this report. */
     private long askedReport;
     private long commandEnd;
     private boolean isLoading;
@@ -78,12 +78,12 @@ final class ReportFlow {
      */
     ReportFlow(
         final FixSession session, final ReportReader reader, final long newestReport, final Start start,
-        final Requests requests, final Orders orders, final SlowAnswers slowAnswers, final Catalogue catalogue) {
+        final Requests requests, final Orders orders, final SlowResponses slowResponses, final Catalogue catalogue) {
         this.session = session;
         this.reader = reader;
         this.start = start;
         this.orders = orders;
-        this.slowAnswers = slowAnswers;
+        this.slowResponses = slowResponses;
         this.catalogue = catalogue;
         reports = new Reports(session, this, requests, orders, catalogue);
         unconfirmedReport = reader.nextNumber();
@@ -109,7 +109,7 @@ final class ReportFlow {
         if (testedReport != 0 || !held.isEmpty() || tracker.isHolding() || !isWanted && lastSentReport < unconfirmedReport) {
             return 0;
         }
-        testedReport = Math.min(nextReport(), slowAnswers.firstReport());
+        testedReport = Math.min(nextReport(), slowResponses.firstReport());
         return testedReport;
     }
 
@@ -124,16 +124,16 @@ final class ReportFlow {
     }
 
     /** Returns whether the id confirms reports. */
-    boolean onTestAnswered(final String id) {
-        final boolean isAnswer = testedReport != 0 && id.equals(Long.toString(testedReport));
-        if (isAnswer) {
+    boolean onTestResponse(final String id) {
+        final boolean isResponse = testedReport != 0 && id.equals(Long.toString(testedReport));
+        if (isResponse) {
             unconfirmedReport = Math.max(unconfirmedReport, testedReport);
             testedReport = 0;
         }
-        return isAnswer;
+        return isResponse;
     }
 
-    /** A gap fill may have taken the place of the pending TestRequest or of its answer, so another one is needed. */
+    /** A gap fill may have taken the place of the pending TestRequest or of its response, so another one is needed. */
     void onGapFilled() {
         testedReport = 0;
     }
@@ -179,7 +179,7 @@ final class ReportFlow {
             return false;
         }
         if (lacksInstrument(report)) {
-            // The event that defines it follows in the stream, so the answer of Redis is not awaited.
+            // The event that defines it follows in the stream, so the response of Redis is not awaited.
             catalogue.refreshSoon();
             pause(PAUSE_MS);
         } else if (report instanceof final OrderReport change && isWanted(change) && lacksOrder(change)) {
@@ -250,7 +250,7 @@ final class ReportFlow {
         }
     }
 
-    /** {@code newest} is null if the engine has not answered. */
+    /** {@code newest} is null if the engine has not responded. */
     private void onCommandEnd(final long report, final Long newest) {
         if (askedReport != report) {
             return;
@@ -293,7 +293,7 @@ final class ReportFlow {
 
     /** Sends the result of a lookup, if it has one. Later reports do not wait for it. */
     void sendWhenFound(final Supplier<CompletableFuture<Message>> lookup, final long report) {
-        slowAnswers.add(lookup, answer -> send(answer, report), report);
+        slowResponses.add(lookup, response -> send(response, report), report);
     }
 
     /** Keeps a message, which may still be changed, and those after it until {@link #release}. */

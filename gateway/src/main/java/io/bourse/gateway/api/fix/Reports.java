@@ -50,7 +50,7 @@ final class Reports {
     private final Requests requests;
     private final Orders orders;
     private final Catalogue catalogue;
-    /** The newest orders since the last answer, newest first. A request has entered them if its answer names the first. */
+    /** The newest orders since the last response, newest first. A request has entered them if its response names the first. */
     private final Deque<FixOrder> entered = new ArrayDeque<>();
     /** The flow is held while there are any. One command can cancel several orders of a list. */
     private final List<Claim> claims = new ArrayList<>();
@@ -112,7 +112,7 @@ final class Reports {
     }
 
     private void onQuoteRejected(final Report.QuoteRejected rejected) {
-        send(Answers.quoteRejected(catalogue.instrument(rejected.instrumentId()).symbol(), rejected.side() == Side.BUY,
+        send(Responses.quoteRejected(catalogue.instrument(rejected.instrumentId()).symbol(), rejected.side() == Side.BUY,
             requests.quoteId(rejected.quoteSetId()), execId(), RequestErrors.of(rejected.code())));
     }
 
@@ -122,7 +122,7 @@ final class Reports {
             entered.removeLast();
         }
         entered.addFirst(order);
-        send(Answers.report(order, execId(), ExecType.NEW, OrdStatus.NEW, order.state.netLots()));
+        send(Responses.report(order, execId(), ExecType.NEW, OrdStatus.NEW, order.state.netLots()));
     }
 
     private void noteEntry(final FixOrder order) {
@@ -157,19 +157,19 @@ final class Reports {
                 send(restated(order, order.state.netLots(), ExecRestatementReason.OTHER, "TRIGGERED"));
         }
         if (order.list != null && order.list.hasEnded()) {
-            flow.send(Answers.status(order.list, false), 0);
+            flow.send(Responses.status(order.list, false), 0);
         }
     }
 
     private void onFill(final FixOrder order, final OrderChange.Fill fill) {
         final char status = order.statusAt(fill.remainingLots());
-        final Message report = Answers.report(order, execId(), ExecType.TRADE, status, fill.remainingLots());
+        final Message report = Responses.report(order, execId(), ExecType.TRADE, status, fill.remainingLots());
         report.setString(LastPx.FIELD, order.instrument.priceText(fill.priceTicks()));
         report.setString(LastQty.FIELD, order.instrument.quantityText(fill.lots()));
         report.setString(SecondaryExecID.FIELD, Long.toString(fill.tradeId()));
         report.setInt(LastLiquidityInd.FIELD,
             fill.isMaker() ? LastLiquidityInd.ADDED_LIQUIDITY : LastLiquidityInd.REMOVED_LIQUIDITY);
-        Answers.setFee(report, order.instrument.feeAsset(fill.feeAssetId(), order.state.side() == Side.BUY), fill.fee());
+        Responses.setFee(report, order.instrument.feeAsset(fill.feeAssetId(), order.state.side() == Side.BUY), fill.fee());
         send(report);
         if (fill.triggersProtection()) {
             flow.send(ProtectionMessages.triggered(order.quoteSetId()), stamp.number());
@@ -177,7 +177,7 @@ final class Reports {
     }
 
     private Message restated(final FixOrder order, final long remainingLots, final int reason, final String text) {
-        final Message report = Answers.report(order, execId(), ExecType.RESTATED, order.statusAt(remainingLots), remainingLots);
+        final Message report = Responses.report(order, execId(), ExecType.RESTATED, order.statusAt(remainingLots), remainingLots);
         report.setInt(ExecRestatementReason.FIELD, reason);
         report.setString(Text.FIELD, text);
         return report;
@@ -195,7 +195,7 @@ final class Reports {
             orders.onRenamed(order, clientOrderId(request));
             order.references = order.references.with(request.message());
         }
-        final Message report = Answers.report(order, execId(), ExecType.REPLACED, order.statusAt(remainingLots), remainingLots);
+        final Message report = Responses.report(order, execId(), ExecType.REPLACED, order.statusAt(remainingLots), remainingLots);
         if (isOwn || !original.isEmpty() && !original.equals(order.clientOrderId)) {
             report.setString(OrigClOrdID.FIELD, original.isEmpty() ? original(request) : original);
         }
@@ -209,7 +209,7 @@ final class Reports {
             default -> null;
         };
         final char execType = order.status() == OrdStatus.CANCELED ? ExecType.CANCELED : ExecType.EXPIRED;
-        final Message report = Answers.report(order, execId(), execType, order.status(), closed.remainingLots());
+        final Message report = Responses.report(order, execId(), execType, order.status(), closed.remainingLots());
         report.setString(Text.FIELD, closed.reason().name());
         if (request == null) {
             send(report);
@@ -225,12 +225,12 @@ final class Reports {
         for (int i = 0; i < request.badSides().size(); i++) {
             final QuoteForm.RejectedSide bad = request.badSides().get(i);
             final String quoteId = request.message().getOptionalString(QuoteID.FIELD).orElse(null);
-            flow.send(Answers.quoteRejected(
+            flow.send(Responses.quoteRejected(
                 bad.instrument().symbol(), bad.side() == Side.BUY, quoteId, report + "-" + (i + 1), bad.reason()), report);
         }
     }
 
-    /** Answers a request. Requests with a lower number that are still unanswered were never executed and are rejected. */
+    /** Responds to a request. Requests with a lower number that are still unanswered were never executed and are rejected. */
     private void onDone(final Report.RequestDone done) {
         if (done.sessionId() != session.sessionId()) {
             return;
@@ -239,9 +239,10 @@ final class Reports {
         final long report = stamp.number();
         final ResultCode code = done.code();
         boolean isKnown = RequestNumber.type(number) == RequestNumber.MARK;
-        for (Requests.Request request = requests.answered(number); request != null; request = requests.answered(number)) {
+        for (Requests.Request request = requests.takeResponded(number); request != null; request =
+            requests.takeResponded(number)) {
             if (request.number() != number) {
-                flow.send(Answers.refusal(request.message(), report + "-" + request.number(), NOT_SENT), report);
+                flow.send(Responses.refusal(request.message(), report + "-" + request.number(), NOT_SENT), report);
                 continue;
             }
             isKnown = true;
@@ -255,7 +256,7 @@ final class Reports {
             }
         }
         if (!isKnown && code != ResultCode.OK) {
-            flow.send(Answers.refusal(number, session.numbering(), done.clientOrderId(), reason(code)), report);
+            flow.send(Responses.refusal(number, session.numbering(), done.clientOrderId(), reason(code)), report);
         }
         entered.clear();
         requests.sendWaiting();
@@ -275,7 +276,7 @@ final class Reports {
         if (RequestNumber.type(request.number()) == 'D' && !isAboutItsId) {
             orders.onRejected(clientOrderId(request));
         }
-        if (reason == Answers.LATE || "FG".indexOf(RequestNumber.type(request.number())) < 0 ||
+        if (reason == Responses.LATE || "FG".indexOf(RequestNumber.type(request.number())) < 0 ||
             reason.code() == TradingCode.INVALID_CLIENT_ORDER_ID) {
             session.refuse(message, id(report), reason, report);
             return;
@@ -286,7 +287,7 @@ final class Reports {
         final long orderId = request.orderId() == 0 ? requests.orderId(message, original) : request.orderId();
         final FixOrder reported = orders.reported(orderId, original);
         final Function<FixOrder, Message> reject =
-            order -> order == null ? Answers.refusal(message, id(report), reason) : Answers.refusal(message, reason, order);
+            order -> order == null ? Responses.refusal(message, id(report), reason) : Responses.refusal(message, reason, order);
         if (reported != null || !orders.mayFind(orderId, original)) {
             flow.send(reject.apply(reported), report);
         } else {
@@ -294,28 +295,28 @@ final class Reports {
         }
     }
 
-    /** Sends the answer to a request, unless the reports of its orders are the answer. */
+    /** Sends the response to a request, unless the reports of its orders are the response. */
     private void onExecuted(final Requests.Request request, final Report.RequestDone done) {
         final char type = RequestNumber.type(request.number());
         final Message message = request.message();
         final long report = stamp.number();
         final boolean isEntered = !entered.isEmpty() && entered.getFirst().orderId == done.orderId();
-        if (FuturesMessages.MARGIN_CHANGE_REQUEST.equals(Answers.type(message))) {
+        if (FuturesMessages.MARGIN_CHANGE_REQUEST.equals(Responses.type(message))) {
             flow.send(FuturesMessages.changed(message), report);
         } else if (type == 'q') {
-            flow.send(Answers.massCancelled(message, done.count()), report);
-        } else if (MsgType.QUOTE_CANCEL.equals(Answers.type(message))) {
+            flow.send(Responses.massCancelled(message, done.count()), report);
+        } else if (MsgType.QUOTE_CANCEL.equals(Responses.type(message))) {
             if (RequestNumber.isLastPart(request.number())) {
-                flow.send(Answers.quotesCancelled(message), report);
+                flow.send(Responses.quotesCancelled(message), report);
             }
         } else if (type == 'i') {
-            flow.send(Answers.quoteAnswer(message, QuoteStatus.ACCEPTED), report);
+            flow.send(Responses.quoteResponse(message, QuoteStatus.ACCEPTED), report);
         } else if (message.isSetField(ListExecInst.FIELD) && isEntered) {
             final List<FixOrder> listed = entered.stream().limit(message.getGroupCount(NoOrders.FIELD)).toList();
             final FixList list = new FixList(listed.getLast().orderId, listId(message), listed);
             listed.forEach(order -> order.list = list);
             orders.onListEntered(list);
-            flow.send(Answers.status(list, true), report);
+            flow.send(Responses.status(list, true), report);
         } else if (message.isSetField(ListID.FIELD)) {
             // A list that was cancelled, or that existed already.
             sendStatus(listId(message), done.orderId(), type == 'E');
@@ -328,18 +329,19 @@ final class Reports {
         final String execId = execId();
         final FixOrder order = orders.reported(orderId, "");
         if (order != null) {
-            flow.send(Answers.status(order, execId), stamp.number());
+            flow.send(Responses.status(order, execId), stamp.number());
         } else {
-            flow.sendWhenFound(() -> orders.find(orderId, "").thenApply(found -> Answers.status(found, execId)), stamp.number());
+            flow.sendWhenFound(() -> orders.find(orderId, "").thenApply(found -> Responses.status(found, execId)),
+                stamp.number());
         }
     }
 
     private void sendStatus(final String listId, final long orderId, final boolean isAck) {
         final FixList list = orders.enteredList(listId);
         if (list != null && list.has(orderId)) {
-            flow.send(Answers.status(list, isAck), stamp.number());
+            flow.send(Responses.status(list, isAck), stamp.number());
         } else {
-            flow.sendWhenFound(() -> orders.findList(listId).thenApply(found -> Answers.status(found, isAck)), stamp.number());
+            flow.sendWhenFound(() -> orders.findList(listId).thenApply(found -> Responses.status(found, isAck)), stamp.number());
         }
     }
 
@@ -348,12 +350,12 @@ final class Reports {
     }
 
     private void send(final Message report) {
-        report.setUtcTimeStamp(TransactTime.FIELD, Answers.time(stamp.timeNs()), true);
+        report.setUtcTimeStamp(TransactTime.FIELD, Responses.time(stamp.timeNs()), true);
         flow.send(report, stamp.number());
     }
 
     private void hold(final Message report) {
-        report.setUtcTimeStamp(TransactTime.FIELD, Answers.time(stamp.timeNs()), true);
+        report.setUtcTimeStamp(TransactTime.FIELD, Responses.time(stamp.timeNs()), true);
         flow.hold(report, stamp.number());
     }
 

@@ -65,8 +65,8 @@ final class RequestFields {
     private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS, MAX_NET_LOTS);
     private static final Set<Integer> OF_ORDER = FixFlags.tagsAnd(OrderTerms.PREVENTION_MODE);
     private static final int LIST_WEIGHT = 20;
-    private static final LocalDateTime FIRST_TIME = Answers.time(0);
-    private static final LocalDateTime LAST_TIME = Answers.time(Long.MAX_VALUE);
+    private static final LocalDateTime FIRST_TIME = Responses.time(0);
+    private static final LocalDateTime LAST_TIME = Responses.time(Long.MAX_VALUE);
 
     private final Catalogue catalogue;
 
@@ -76,7 +76,7 @@ final class RequestFields {
 
     /** Causes a Reject for a user-defined field that would be ignored. QuickFIX/J can only accept all of them or none. */
     static void rejectUnknownFields(final Message message) {
-        final String type = Answers.type(message);
+        final String type = Responses.type(message);
         rejectUnknownFields(message, RequestNumber.isNumbered(type), switch (type) {
             case MsgType.MASS_QUOTE -> PROTECTION;
             case FuturesMessages.MARGIN_CHANGE_REQUEST -> Set.of(FuturesField.MARGIN_ACTION.tag(),
@@ -113,7 +113,7 @@ final class RequestFields {
 
     /** How many requests a message counts as: one for each order or quote, and more for each list or book. */
     static int weight(final Message message) {
-        if (Queries.TYPES.contains(Answers.type(message)) || MsgType.QUOTE_CANCEL.equals(Answers.type(message))) {
+        if (Queries.TYPES.contains(Responses.type(message)) || MsgType.QUOTE_CANCEL.equals(Responses.type(message))) {
             return LIST_WEIGHT * Math.max(1, message.getGroupCount(NoRelatedSym.FIELD));
         }
         return Math.max(1, message.getGroupCount(NoOrders.FIELD) +

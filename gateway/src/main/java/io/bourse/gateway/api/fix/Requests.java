@@ -47,16 +47,16 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Sends the requests of a connection to the cluster, in order, and keeps them until they are answered. A request that is
- * refused here consumes its number, too, so that it is answered in order and not executed later.
+ * Sends the requests of a connection to the cluster, in order, and keeps them until they get their responses. A request that is
+ * refused here consumes its number, too, so that it gets its response in order and is never executed.
  */
 final class Requests {
-    /** In place of a refusal: the request is answered with the status of the order that it has entered before. */
+    /** In place of a refusal: the request gets the status of the order that it has entered before. */
     static final RequestError REPEATED = TradingCode.DUPLICATE_CLIENT_ORDER_ID.error("The order was entered before.");
 
     /** Maximum number of unanswered requests; at the limit no more are read. */
     private static final int UNANSWERED_MAX = 1_000;
-    /** The same while a cancel waits. During a recovery, no request is answered before the missed reports are sent. */
+    /** The same while a cancel waits. During a recovery, no request gets its response before the missed reports are sent. */
     private static final int UNANSWERED_MAX_FOR_CANCEL = 20_000;
 
     /**
@@ -78,10 +78,10 @@ final class Requests {
     private final OrderPublisher publisher;
     private final Orders orders;
     private final Queries queries;
-    private final SlowAnswers slowAnswers;
+    private final SlowResponses slowResponses;
     private final RequestFields fields;
     private boolean isSearching;
-    private long answeredNumber;
+    private long respondedNumber;
     private long markedNumber;
     private int lastMsgSeqNum;
     /** Parts of the current message after the one that is being sent. */
@@ -92,35 +92,35 @@ final class Requests {
     /**
      * Creates the queue of a connection.
      *
-     * @param answeredNumber last number that the exchange has executed
+     * @param respondedNumber last number that the exchange has executed
      * @param lastMsgSeqNum  of the client, before any request
      */
     Requests(
         final FixSession session, final OrderPublisher publisher, final Orders orders, final Queries queries,
-        final SlowAnswers slowAnswers, final Catalogue catalogue, final long answeredNumber, final int lastMsgSeqNum) {
-        this.answeredNumber = answeredNumber;
+        final SlowResponses slowResponses, final Catalogue catalogue, final long respondedNumber, final int lastMsgSeqNum) {
+        this.respondedNumber = respondedNumber;
         this.lastMsgSeqNum = lastMsgSeqNum;
         this.session = session;
         this.publisher = publisher;
         this.orders = orders;
         this.queries = queries;
-        this.slowAnswers = slowAnswers;
+        this.slowResponses = slowResponses;
         fields = new RequestFields(catalogue);
     }
 
     /** Whether another message may be read. */
     boolean hasRoom() {
-        return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX && slowAnswers.hasRoom();
+        return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX && slowResponses.hasRoom();
     }
 
     /** The same for a cancel, and for the messages that it waits behind. */
     boolean hasRoomForCancel() {
-        return waiting.isEmpty() && !isSearching && unanswered.size() + slowAnswers.count() < UNANSWERED_MAX_FOR_CANCEL;
+        return waiting.isEmpty() && !isSearching && unanswered.size() + slowResponses.count() < UNANSWERED_MAX_FOR_CANCEL;
     }
 
     /** Whether every message that was added has its response. */
-    boolean isAllAnswered() {
-        return waiting.isEmpty() && !isSearching && unanswered.isEmpty() && slowAnswers.isEmpty() && !queries.isAnswering();
+    boolean hasAllResponses() {
+        return waiting.isEmpty() && !isSearching && unanswered.isEmpty() && slowResponses.isEmpty() && !queries.isResponding();
     }
 
     /**
@@ -133,7 +133,7 @@ final class Requests {
         sendWaiting();
     }
 
-    /** The client has begun with MsgSeqNum 1 again. Requests that were sent before keep their numbers and are answered. */
+    /** The client has begun with MsgSeqNum 1 again. Requests that were sent before keep their numbers and get their responses. */
     void onNumbersRestarted() {
         lastMsgSeqNum = 1;
     }
@@ -151,7 +151,7 @@ final class Requests {
 
     /** Whether the exchange counts the restarts of the sequence numbers differently from this connection. */
     boolean awaitsRestart() {
-        return RequestNumber.numbering(Math.max(answeredNumber, markedNumber)) != session.numbering();
+        return RequestNumber.numbering(Math.max(respondedNumber, markedNumber)) != session.numbering();
     }
 
     /** The exchange has consumed a {@link #mark}. Its report may wait behind many missed ones, and requests must not. */
@@ -178,8 +178,8 @@ final class Requests {
     }
 
     /** Removes and returns the oldest unanswered request up to this number; null if there is none. */
-    Request answered(final long number) {
-        answeredNumber = Math.max(answeredNumber, number);
+    Request takeResponded(final long number) {
+        respondedNumber = Math.max(respondedNumber, number);
         return !unanswered.isEmpty() && unanswered.peek().number <= number ? unanswered.remove() : null;
     }
 
@@ -193,15 +193,15 @@ final class Requests {
         return null;
     }
 
-    /** The QuoteID of the request that is being answered, if that is a MassQuote for this quote set; else null. */
+    /** The QuoteID of the request whose response is next, if that is a MassQuote for this quote set; else null. */
     String quoteId(final int quoteSetId) {
         final Request oldest = unanswered.peek();
         return quoteSetId == 0 || oldest == null || oldest.refusal != null ||
-            !MsgType.MASS_QUOTE.equals(Answers.type(oldest.message)) || RequestFields.quoteSetId(oldest.message) != quoteSetId
+            !MsgType.MASS_QUOTE.equals(Responses.type(oldest.message)) || RequestFields.quoteSetId(oldest.message) != quoteSetId
             ? null : oldest.message.getOptionalString(QuoteID.FIELD).orElse(null);
     }
 
-    /** The fields with which the request that is being answered enters or quotes an order; null if it does neither. */
+    /** The fields with which the request whose response is next enters or quotes an order; null if it does neither. */
     FieldMap entryOf(final FixOrder order) {
         final Request oldest = unanswered.peek();
         if (quoteId(order.quoteSetId()) != null) {
@@ -271,12 +271,12 @@ final class Requests {
     }
 
     /** Whether it has been executed through another gateway. That can also happen while its order is looked up. */
-    private boolean isAnswered(final Message message) {
-        return !Queries.isQuery(message) && session.number(message) <= answeredNumber;
+    private boolean hasResponse(final Message message) {
+        return !Queries.isQuery(message) && session.number(message) <= respondedNumber;
     }
 
     private void send(final Message message, final RequestError refusal) throws FieldNotFound {
-        if (isAnswered(message)) {
+        if (hasResponse(message)) {
             return;
         }
         final boolean mayRepeat = "Y".equals(message.getHeader().getOptionalString(PossResend.FIELD).orElse(""));
@@ -285,20 +285,20 @@ final class Requests {
         }
         StandardFields.check(message);
         deadlineNs = Deadlines.of(message, session.requestTimeoutMs());
-        if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
+        if (MsgType.ORDER_STATUS_REQUEST.equals(Responses.type(message))) {
             show(message);
-        } else if (Queries.TYPES.contains(Answers.type(message))) {
-            queries.answer(message);
-        } else if (MsgType.LIST_STATUS_REQUEST.equals(Answers.type(message))) {
+        } else if (Queries.TYPES.contains(Responses.type(message))) {
+            queries.respond(message);
+        } else if (MsgType.LIST_STATUS_REQUEST.equals(Responses.type(message))) {
             final String listId = RequestFields.listId(message);
-            answerSlowly(message, () -> orders.findList(listId), list -> Answers.status(list, false));
-        } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(Answers.type(message))) {
+            respondSlowly(message, () -> orders.findList(listId), list -> Responses.status(list, false));
+        } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(Responses.type(message))) {
             enterOnce(message);
         } else if (mayRepeat && Set.of(MsgType.NEW_ORDER_LIST, FuturesMessages.MARGIN_CHANGE_REQUEST)
-            .contains(Answers.type(message))) {
-            throw Answers.MAYBE_ENTERED;
+            .contains(Responses.type(message))) {
+            throw Responses.MAYBE_ENTERED;
         } else {
-            switch (Answers.type(message)) {
+            switch (Responses.type(message)) {
                 case MsgType.NEW_ORDER_SINGLE -> enter(message);
                 case MsgType.ORDER_CANCEL_REQUEST -> cancel(message);
                 case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(message);
@@ -326,7 +326,7 @@ final class Requests {
             reported == null ? orders.find(0, clientOrderId) : CompletableFuture.completedFuture(reported);
         search(message, lookup.handle((order, failure) -> (Step) () -> {
             if (failure != null) {
-                throw Answers.MAYBE_ENTERED;
+                throw Responses.MAYBE_ENTERED;
             } else if (order == null) {
                 enter(message);
             } else {
@@ -358,7 +358,7 @@ final class Requests {
         laterPartCount = entries.size();
         for (final Group entry : entries) {
             laterPartCount--;
-            if (!session.isEnding() && RequestNumber.part(session.number(message), laterPartCount) > answeredNumber) {
+            if (!session.isEnding() && RequestNumber.part(session.number(message), laterPartCount) > respondedNumber) {
                 final Message order = new Message();
                 order.getHeader().setFields(message.getHeader());
                 order.setFields(entry);
@@ -460,22 +460,22 @@ final class Requests {
             if (open.isPresent() || order != null && order.hasEnded()) {
                 session.send(status(message, order));
             } else {
-                answerSlowly(message, () -> orders.find(orderId, clientOrderId), past -> status(message, past));
+                respondSlowly(message, () -> orders.find(orderId, clientOrderId), past -> status(message, past));
             }
         });
     }
 
     private static Message status(final Message request, final FixOrder order) {
-        final Message status = Answers.status(order, FixSession.NO_REPORT);
-        Answers.copy(request, status, OrdStatusReqID.FIELD);
+        final Message status = Responses.status(order, FixSession.NO_REPORT);
+        Responses.copy(request, status, OrdStatusReqID.FIELD);
         return order.references == References.NONE ? References.echo(request, status) : status;
     }
 
-    /** Answers a query that needs PostgreSQL, without holding up later messages. */
-    private <T> void answerSlowly(
-        final Message query, final Supplier<CompletableFuture<T>> lookup, final Function<T, Message> answer) {
-        slowAnswers.add(() -> lookup.get().handle((found, failure) -> found != null ? answer.apply(found)
-            : Answers.refusal(query, FixSession.NO_REPORT, notFound(failure))), session::send, 0);
+    /** Responds to a query that needs PostgreSQL, without holding up later messages. */
+    private <T> void respondSlowly(
+        final Message query, final Supplier<CompletableFuture<T>> lookup, final Function<T, Message> response) {
+        slowResponses.add(() -> lookup.get().handle((found, failure) -> found != null ? response.apply(found)
+            : Responses.refusal(query, FixSession.NO_REPORT, notFound(failure))), session::send, 0);
     }
 
     private static RequestError notFound(final Throwable failure) {
@@ -500,7 +500,7 @@ final class Requests {
         session.whenComplete(lookup, (found, failure) -> {
             isSearching = false;
             attempt(message, () -> {
-                if (isAnswered(message)) {
+                if (hasResponse(message)) {
                     return;
                 }
                 if (failure != null || found == null) {

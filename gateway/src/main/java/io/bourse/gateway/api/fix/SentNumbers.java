@@ -33,7 +33,7 @@ final class SentNumbers {
             : bound(last));
     }
 
-    /** MsgSeqNum of the answer to the Logon. */
+    /** MsgSeqNum of the response to the Logon. */
     int first() {
         return bound(stored) + 1;
     }

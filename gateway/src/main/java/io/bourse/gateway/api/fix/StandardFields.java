@@ -57,7 +57,7 @@ record StandardFields(Set<Integer> honoured, Set<Integer> descriptive) {
 
     /** Throws a {@link RequestError} if a request has another field. The orders of a list are left to {@link #checkOrder}. */
     static void check(final Message request) {
-        BY_TYPE.get(Answers.type(request)).checkAll(request);
+        BY_TYPE.get(Responses.type(request)).checkAll(request);
     }
 
     /** The same for one new order, because a batch rejects its orders one by one. */

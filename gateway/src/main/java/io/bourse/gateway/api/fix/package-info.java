@@ -2,6 +2,6 @@
  * FIX 4.4, docs/clients/fix.md. QuickFIX/J handles the session layer, {@code FixConnection} logs a client on and
  * {@code FixSession} runs its session, with an {@code Inbox} and its {@code StoredProgress}. {@code Requests} sends requests to
  * the cluster as those of a client session. {@code Reports} formats the reports of the account as FIX messages, which
- * {@code ReportFlow} sends. {@code Queries} answers what changes nothing, and {@code MarketData} sends books and trades.
+ * {@code ReportFlow} sends. {@code Queries} responds to what changes nothing, and {@code MarketData} sends books and trades.
  */
 package io.bourse.gateway.api.fix;

@@ -16,8 +16,8 @@ import io.bourse.gateway.transport.request.Refusals;
 
 import java.util.List;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 import static io.bourse.gateway.transport.identity.Access.READ;
 

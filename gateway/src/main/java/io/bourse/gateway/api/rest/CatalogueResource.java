@@ -12,7 +12,7 @@ import io.bourse.marketdata.MarketFields;
 import java.util.List;
 import java.util.Map;
 
-import static io.bourse.gateway.transport.http.Answering.many;
+import static io.bourse.gateway.transport.http.Responder.many;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 
 /** Assets and markets. */

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The labels and flags of an order, as fields of an answer. Those that it does not have are left out. */
+/** The labels and flags of an order, as fields of a response. Those that it does not have are left out. */
 record DeclaredTerms(@JsonIgnore Map<OrderLabel, Long> labels, @JsonIgnore Set<OrderFlag> flags) {
-    static List<AnswerPart> parts() {
+    static List<ResponsePart> parts() {
         return Stream.concat(Stream.of(OrderLabel.values()).map(OrderLabel::field),
             Stream.of(OrderFlag.values()).map(OrderFlag::field))
-            .map(name -> new AnswerPart(name, true, false, List.of())).toList();
+            .map(name -> new ResponsePart(name, true, false, List.of())).toList();
     }
 
     @JsonAnyGetter

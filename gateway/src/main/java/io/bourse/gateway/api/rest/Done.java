@@ -1,6 +1,6 @@
 package io.bourse.gateway.api.rest;
 
-/** An answer that only says what was done. */
+/** A response that only says what was done. */
 public record Done(String status) {
     /** The same with the user whom it concerns. */
     public record ForUser(String status, String userId) {

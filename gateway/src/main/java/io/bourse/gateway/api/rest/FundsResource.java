@@ -29,8 +29,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.READ;
 import static io.bourse.gateway.transport.identity.Access.TRADE;
 import static io.bourse.gateway.transport.identity.Access.WITHDRAW;
@@ -84,7 +84,7 @@ public final class FundsResource {
             throw AccessCode.OPERATOR_ONLY.error("Deposits are credited by an operator or a custodian.");
         }
         final Transfer deposit = read("deposit", call, 0);
-        return answer("Deposited", call, deposit, funds.depositPlayMoney(deposit));
+        return response("Deposited", call, deposit, funds.depositPlayMoney(deposit));
     }
 
     private Withdrawn withdraw(final HttpCall call) {
@@ -94,14 +94,14 @@ public final class FundsResource {
         final long address = addressId == null ? 0 : WithdrawalAddressResource.id(addressId);
         final Result.Withdrawn result = funds.withdraw(call.principal(), withdrawal, address);
         final String status = result.isSettled() ? "Withdrawn" : "Requested Withdrawal";
-        return new Withdrawn(answer(status, call, withdrawal, result.balance()), Long.toString(result.withdrawalId()));
+        return new Withdrawn(response(status, call, withdrawal, result.balance()), Long.toString(result.withdrawalId()));
     }
 
     private Transferred transfer(final HttpCall call) {
         final UUID toUserId = UserLookup.id(call.parameters().required("to_user_id"));
         final Transfer transfer = read("transfer", call, UserLookup.byId(users, toUserId).accountId());
         final Result.Balance result = funds.transfer(call.principal(), transfer, toUserId);
-        return new Transferred(answer("Transferred", call, transfer, result), toUserId.toString());
+        return new Transferred(response("Transferred", call, transfer, result), toUserId.toString());
     }
 
     private Transfer read(final String kind, final HttpCall call, final long toAccountId) {
@@ -156,7 +156,8 @@ public final class FundsResource {
         }
     }
 
-    private static Moved answer(final String status, final HttpCall call, final Transfer transfer, final Result.Balance result) {
+    private static Moved response(final String status, final HttpCall call, final Transfer transfer,
+        final Result.Balance result) {
         final Asset asset = transfer.asset();
         return new Moved(status, call.principal().userId(), asset.symbol(), asset.amountText(transfer.amount()),
             asset.amountText(result.available()), asset.amountText(result.locked()));

@@ -31,8 +31,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 import static io.bourse.gateway.transport.identity.Access.READ;
@@ -64,13 +64,14 @@ public final class FuturesResource {
         final Field market = Field.text("market");
         final Field amount = Field.decimal("amount");
         return List.of(
-            Route.get("/api/v1/perpetuals", PUBLIC, many(FuturesAnswers.Market.class, this::markets), Field.text("symbol")),
+            Route.get("/api/v1/perpetuals", PUBLIC, many(FuturesResponses.Market.class, this::markets), Field.text("symbol")),
             Route.get("/api/v1/funding-rates", PUBLIC, many(Round.class, this::rounds), Field.text("symbol"),
                 Field.integer("before_time"), Field.integer("limit")),
             Route.get("/api/v1/futures/account", READ, one(Account.class, this::account)),
             Route.get("/api/v1/admin/perpetuals/positions", INSPECT, one(Account.class, this::customer),
                 Field.text("customer_id")),
-            Route.get("/api/v1/futures/ledger", READ, many(FuturesAnswers.Entry.class, this::ledger), market, Field.text("cause"),
+            Route.get("/api/v1/futures/ledger", READ, many(FuturesResponses.Entry.class, this::ledger), market,
+                Field.text("cause"),
                 Field.id("before"), Field.integer("limit")),
             Route.post("/api/v1/futures/transfer", TRADE, one(Done.class, this::transfer), Field.text("asset"), amount,
                 Field.id("idempotency_key")),
@@ -93,11 +94,11 @@ public final class FuturesResource {
             .required("idempotency_key")));
     }
 
-    private List<FuturesAnswers.Market> markets(final HttpCall call) {
+    private List<FuturesResponses.Market> markets(final HttpCall call) {
         catalogue.refreshIfIncomplete();
         final String symbol = call.parameters().text("symbol");
         final List<Instrument> wanted = symbol == null ? catalogue.perpetuals() : List.of(futures.instrument(symbol));
-        return wanted.stream().map(it -> FuturesAnswers.Market.of(it, futures.controlled(it))).toList();
+        return wanted.stream().map(it -> FuturesResponses.Market.of(it, futures.controlled(it))).toList();
     }
 
     private List<Round> rounds(final HttpCall call) {
@@ -130,18 +131,18 @@ public final class FuturesResource {
 
     private Position position(final FuturesAccount.Position it) {
         final Instrument instrument = catalogue.requiredInstrument(it.holding().instrumentId());
-        return new Position(FuturesAnswers.Held.of(instrument, it.holding()), it.liquidationPriceText(instrument),
+        return new Position(FuturesResponses.Held.of(instrument, it.holding()), it.liquidationPriceText(instrument),
             instrument.quoteText(it.positionMargin()), instrument.quoteText(it.orderMargin()));
     }
 
-    private List<FuturesAnswers.Entry> ledger(final HttpCall call) {
+    private List<FuturesResponses.Entry> ledger(final HttpCall call) {
         final int instrumentId = call.parameters().text("market") == null ? 0 : instrument(call).instrumentId();
         final FuturesHistory.Causes causes = FuturesHistory.Causes.of(causes(call.parameters().text("cause")));
         final long beforeId = OrdersResource.id(call, "before", Long.MAX_VALUE);
         final FuturesHistory.Window window = newest(call, Long.MAX_VALUE);
         readYourWrites.awaitAccount(call.principal().accountId());
         return history.futures().entries(call.principal().accountId(), instrumentId, causes, beforeId, window).stream()
-            .map(it -> FuturesAnswers.Entry.of(catalogue.requiredAsset(it.assetId()),
+            .map(it -> FuturesResponses.Entry.of(catalogue.requiredAsset(it.assetId()),
             catalogue.instrument(it.after().instrumentId()), it)).toList();
     }
 
@@ -219,7 +220,8 @@ public final class FuturesResource {
     record Wallet(String asset, String walletBalance, String equity, String available, String withdrawable) {
     }
 
-    record Position(@JsonUnwrapped FuturesAnswers.Held held, String liquidationPrice, String positionMargin, String orderMargin) {
+    record Position(@JsonUnwrapped FuturesResponses.Held held, String liquidationPrice, String positionMargin,
+        String orderMargin) {
     }
 
     record Account(List<Wallet> wallets, List<Position> positions, long eventSequence) {

@@ -2,7 +2,7 @@ package io.bourse.gateway.api.rest;
 
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.identity.Access;
 import io.bourse.gateway.transport.request.RequestErrors;
@@ -61,7 +61,7 @@ public final class KindOfExchange implements AutoCloseable {
     private Route guarded(final Route route) {
         if (StatusResource.HEALTH.equals(route.path()) || StatusResource.READY.equals(route.path())) {
             return route.with(call -> {
-                final HttpAnswer health = route.handler().handle(call);
+                final HttpResponse health = route.handler().handle(call);
                 if (health.status() == 200) {
                     requireDemo();
                 }

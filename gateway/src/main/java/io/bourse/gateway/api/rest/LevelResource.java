@@ -23,8 +23,8 @@ import io.bourse.gateway.transport.request.TradingCode;
 import java.util.List;
 import java.util.stream.Stream;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;

@@ -22,7 +22,7 @@ import io.bourse.gateway.transport.request.RequestCode;
 import java.util.List;
 import java.util.stream.Stream;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.LOGIN;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 import static io.bourse.gateway.transport.identity.Access.TRADE;

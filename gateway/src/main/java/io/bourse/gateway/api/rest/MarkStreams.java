@@ -21,7 +21,7 @@ public final class MarkStreams implements Futures.Listener {
 
     @Override
     public void onMark(final Instrument instrument, final Mark mark) {
-        publish("mark", instrument, () -> Json.fields(FuturesAnswers.Prices.of(instrument, mark)));
+        publish("mark", instrument, () -> Json.fields(FuturesResponses.Prices.of(instrument, mark)));
     }
 
     @Override

@@ -1,20 +1,20 @@
 package io.bourse.gateway.api.rest;
 
 import io.bourse.client.Instrument;
-import io.bourse.gateway.api.rest.MarketAnswers.Bar;
-import io.bourse.gateway.api.rest.MarketAnswers.Book;
-import io.bourse.gateway.api.rest.MarketAnswers.Depth;
-import io.bourse.gateway.api.rest.MarketAnswers.Statistics;
-import io.bourse.gateway.api.rest.MarketAnswers.Ticker;
-import io.bourse.gateway.api.rest.MarketAnswers.Trade;
+import io.bourse.gateway.api.rest.MarketResponses.Bar;
+import io.bourse.gateway.api.rest.MarketResponses.Book;
+import io.bourse.gateway.api.rest.MarketResponses.Depth;
+import io.bourse.gateway.api.rest.MarketResponses.Statistics;
+import io.bourse.gateway.api.rest.MarketResponses.Ticker;
+import io.bourse.gateway.api.rest.MarketResponses.Trade;
 import io.bourse.gateway.trading.books.KlineInterval;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
-import io.bourse.gateway.transport.http.Answering;
-import io.bourse.gateway.transport.http.Answering.Form;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.HttpResponse;
+import io.bourse.gateway.transport.http.Responder;
+import io.bourse.gateway.transport.http.Responder.Form;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.Json;
@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import static io.bourse.gateway.transport.http.Answering.many;
+import static io.bourse.gateway.transport.http.Responder.many;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 
 /** Public market data, from Redis, or from PostgreSQL if it is older. */
@@ -66,22 +66,22 @@ public final class MarketResource {
 
     public List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/depth", PUBLIC, new Answering(Depth.class, Form.OBJECT, this::depth), Field.text("symbol"),
+            Route.get("/api/v1/depth", PUBLIC, new Responder(Depth.class, Form.OBJECT, this::depth), Field.text("symbol"),
                 Field.integer("limit"), Field.decimal("bids_below"), Field.decimal("asks_above")),
             Route.get("/api/v1/books", PUBLIC, many(Book.class, this::books)),
-            Route.get("/api/v1/trades", PUBLIC, new Answering(Trade.class, Form.LIST, this::trades), Field.text("symbol"),
+            Route.get("/api/v1/trades", PUBLIC, new Responder(Trade.class, Form.LIST, this::trades), Field.text("symbol"),
                 Field.integer("limit"), Field.integer("before")),
             Route.get("/api/v1/klines", PUBLIC, many(Bar.class, this::klines), Field.text("symbol"), Field.text("interval"),
                 Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit")),
-            Route.get("/api/v1/tickers", PUBLIC, new Answering(Ticker.class, Form.OBJECT_OR_LIST, this::tickers),
+            Route.get("/api/v1/tickers", PUBLIC, new Responder(Ticker.class, Form.OBJECT_OR_LIST, this::tickers),
                 CatalogueResource.WITH_PERPETUALS,
                 Field.text("symbol")));
     }
 
-    private HttpAnswer depth(final HttpCall call) {
+    private HttpResponse depth(final HttpCall call) {
         final int limit = call.parameters().count("limit", DEPTH_LEVELS, DEPTH_LEVELS_MAX);
         final Instrument instrument = instrument(call);
-        return HttpAnswer.jsonText(marketData.depth(instrument.symbol(), limit,
+        return HttpResponse.jsonText(marketData.depth(instrument.symbol(), limit,
             price(call, "bids_below", instrument, Long.MAX_VALUE), price(call, "asks_above", instrument, 0)));
     }
 
@@ -90,17 +90,17 @@ public final class MarketResource {
             : call.parameters().units(TradingCode.INVALID_PRICE, name, instrument::parsePrice);
     }
 
-    private HttpAnswer trades(final HttpCall call) {
+    private HttpResponse trades(final HttpCall call) {
         final int limit = call.parameters().count("limit", TRADES, TRADES_MAX);
         final long before = call.parameters().number("before", Long.MAX_VALUE);
         final boolean isNewest = call.parameters().text("before") == null;
         final Instrument instrument = instrument(call);
         if (isNewest) {
-            return HttpAnswer.jsonText(marketData.trades(instrument.symbol(), limit, before));
+            return HttpResponse.jsonText(marketData.trades(instrument.symbol(), limit, before));
         }
         // PostgreSQL may be some ms behind Redis. Waiting avoids a gap after a page that came from Redis.
         ReadYourWrites.await(storedOrders, marketData.appliedEventSequence());
-        return HttpAnswer.ok(history.trades(instrument.instrumentId(), before, limit).stream()
+        return HttpResponse.ok(history.trades(instrument.instrumentId(), before, limit).stream()
             .map(trade -> Trade.of(instrument, trade)).toList());
     }
 
@@ -117,14 +117,14 @@ public final class MarketResource {
             .stream().map(bar -> Bar.of(instrument, bar)).toList();
     }
 
-    private HttpAnswer tickers(final HttpCall call) {
+    private HttpResponse tickers(final HttpCall call) {
         if (call.parameters().text("symbol") != null) {
             final Statistics one = Json.read(marketData.ticker(instrument(call).symbol()), Statistics.class);
-            return HttpAnswer.ok(withBestPrices(List.of(one)).getFirst());
+            return HttpResponse.ok(withBestPrices(List.of(one)).getFirst());
         }
         final Statistics[] all = Json.read(marketData.tickers(), Statistics[].class);
         final boolean wantsPerpetuals = CatalogueResource.wantsPerpetuals(call);
-        return HttpAnswer.ok(withBestPrices(
+        return HttpResponse.ok(withBestPrices(
             Stream.of(all).filter(it -> wantsPerpetuals || !catalogue.instrument(it.symbol()).isPerpetual()).toList()));
     }
 

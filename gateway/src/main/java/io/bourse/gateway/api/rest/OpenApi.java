@@ -1,7 +1,7 @@
 package io.bourse.gateway.api.rest;
 
-import io.bourse.gateway.transport.http.Answering;
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
+import io.bourse.gateway.transport.http.Responder;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.identity.Access;
 import io.bourse.gateway.transport.request.Field;
@@ -36,7 +36,7 @@ public final class OpenApi {
 
     private final Properties texts = texts();
     private final List<Route> routes;
-    private HttpAnswer rendered;
+    private HttpResponse rendered;
 
     /** Creates the document from all routes except its own. */
     public OpenApi(final List<Route> routes) {
@@ -48,9 +48,9 @@ public final class OpenApi {
     }
 
     /** Rendering is most of the work of a gateway's start, so it waits for the first reader. */
-    private synchronized HttpAnswer rendered() {
+    private synchronized HttpResponse rendered() {
         if (rendered == null) {
-            rendered = HttpAnswer.ok(document());
+            rendered = HttpResponse.ok(document());
         }
         return rendered;
     }
@@ -111,7 +111,7 @@ public final class OpenApi {
             Json.object("schema", Json.object("$ref", "#/components/schemas/Error")));
         operation.put("responses", Json.object(
             "200", Json.object("description", "Done", "content", Json.object("application/json",
-                route.answer() == null ? Json.object() : Json.object("schema", schema(route.answer())))),
+                route.response() == null ? Json.object() : Json.object("schema", schema(route.response())))),
             "4XX", Json.object("description", "Rejected", "content", error),
             "5XX", Json.object("description", "Temporarily unavailable", "content", error)));
         return operation;
@@ -138,25 +138,25 @@ public final class OpenApi {
         return Json.object("type", "object", "additionalProperties", false, "properties", properties);
     }
 
-    private Map<String, Object> schema(final Answering answer) {
-        final Map<String, Object> object = object(AnswerPart.of(answer.type()));
-        return switch (answer.form()) {
+    private Map<String, Object> schema(final Responder response) {
+        final Map<String, Object> object = object(ResponsePart.of(response.type()));
+        return switch (response.form()) {
             case OBJECT -> object;
             case LIST -> list(object);
             case OBJECT_OR_LIST -> Json.object("oneOf", List.of(object, list(object)));
         };
     }
 
-    private Map<String, Object> object(final List<AnswerPart> parts) {
+    private Map<String, Object> object(final List<ResponsePart> parts) {
         final Map<String, Object> properties = new LinkedHashMap<>();
         parts.forEach(part -> properties.put(part.name(), schema(part)));
         return Json.object("type", "object",
-            "required", parts.stream().filter(part -> !part.isOptional()).map(AnswerPart::name).toList(),
+            "required", parts.stream().filter(part -> !part.isOptional()).map(ResponsePart::name).toList(),
             "properties", properties);
     }
 
-    private Map<String, Object> schema(final AnswerPart part) {
-        final AnswerField field = answerField(part);
+    private Map<String, Object> schema(final ResponsePart part) {
+        final ResponseField field = responseField(part);
         if (part.parts().isEmpty()) {
             return part.isList() ? list(field.schema(false)) : field.schema(part.isOptional());
         }
@@ -169,8 +169,8 @@ public final class OpenApi {
         return Json.object("type", "array", "items", items);
     }
 
-    private AnswerField answerField(final AnswerPart part) {
-        return AnswerField.parse(text("answer." + part.name()));
+    private ResponseField responseField(final ResponsePart part) {
+        return ResponseField.parse(text("response." + part.name()));
     }
 
     /** The group in which a viewer shows a route. */

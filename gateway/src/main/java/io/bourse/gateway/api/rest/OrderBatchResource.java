@@ -4,8 +4,8 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
-import io.bourse.gateway.api.rest.OrderAnswers.Refused;
 import io.bourse.gateway.api.rest.OrderResource.Sent;
+import io.bourse.gateway.api.rest.OrderResponses.Refused;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.TRADE;
 
 /** Several orders, amends or cancels in one request. They are executed in order, and each has its own result. */
@@ -99,7 +99,7 @@ public final class OrderBatchResource {
         return orders;
     }
 
-    /** Sends all of them before the first answer arrives. */
+    /** Sends all of them before the first response arrives. */
     private static <A> List<A> each(
         final List<Parameters> orders, final Function<RequestError, A> refusal,
         final Function<Parameters, Sent<? extends A>> action) {
@@ -111,23 +111,23 @@ public final class OrderBatchResource {
                 commands.add(() -> refusal.apply(RequestErrors.of(notSent)));
             }
         }
-        final List<A> answers = new ArrayList<>();
+        final List<A> responses = new ArrayList<>();
         for (final Sent<? extends A> command : commands) {
             try {
-                answers.add(command.await());
+                responses.add(command.await());
             } catch (final RequestError | CompletionException failure) {
-                answers.add(refusal.apply(RequestErrors.of(failure)));
+                responses.add(refusal.apply(RequestErrors.of(failure)));
             }
         }
-        return answers;
+        return responses;
     }
 
-    record EnteredOrders(List<OrderAnswers.OfEntry> orders) {
+    record EnteredOrders(List<OrderResponses.OfEntry> orders) {
     }
 
-    record AmendedOrders(List<OrderAnswers.OfAmend> orders) {
+    record AmendedOrders(List<OrderResponses.OfAmend> orders) {
     }
 
-    record CancelledOrders(List<OrderAnswers.OfCancel> orders) {
+    record CancelledOrders(List<OrderResponses.OfCancel> orders) {
     }
 }

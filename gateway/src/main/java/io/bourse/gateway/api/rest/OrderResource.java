@@ -6,11 +6,11 @@ import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.client.cluster.ReplaceResult;
-import io.bourse.gateway.api.rest.OrderAnswers.Amended;
-import io.bourse.gateway.api.rest.OrderAnswers.Cancelled;
-import io.bourse.gateway.api.rest.OrderAnswers.Entered;
-import io.bourse.gateway.api.rest.OrderAnswers.Replaced;
-import io.bourse.gateway.api.rest.OrderAnswers.State;
+import io.bourse.gateway.api.rest.OrderResponses.Amended;
+import io.bourse.gateway.api.rest.OrderResponses.Cancelled;
+import io.bourse.gateway.api.rest.OrderResponses.Entered;
+import io.bourse.gateway.api.rest.OrderResponses.Replaced;
+import io.bourse.gateway.api.rest.OrderResponses.State;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.trading.orders.OrderForm;
@@ -37,7 +37,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.READ;
 import static io.bourse.gateway.transport.identity.Access.TRADE;
 import static io.bourse.gateway.transport.request.RequestErrors.awaitOk;
@@ -182,7 +182,7 @@ public final class OrderResource {
         };
     }
 
-    /** The order to be changed. It may have ended meanwhile: then a repeated request still gets its answer. */
+    /** The order to be changed. It may have ended meanwhile: then a repeated request still gets its response. */
     private Original original(final HttpCall call, final OrderId id) {
         return find(call, id,
             open -> new Original(open.orderId(), instrument(open.instrumentId()), open.side()),
@@ -214,7 +214,7 @@ public final class OrderResource {
     /** A command on its way to the cluster. */
     @FunctionalInterface
     interface Sent<A> {
-        /** Waits for the outcome and returns the answer; throws if the command was rejected. */
+        /** Waits for the outcome and returns the response; throws if the command was rejected. */
         A await();
     }
 

@@ -11,9 +11,9 @@ import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.OpenOrders;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.trading.reports.OrderSnapshot;
-import io.bourse.gateway.transport.http.Answering;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.HttpResponse;
+import io.bourse.gateway.transport.http.Responder;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.RequestCode;
@@ -26,8 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.READ;
 import static io.bourse.gateway.transport.identity.Access.TRADE;
 import static io.bourse.gateway.transport.request.RequestErrors.awaitOk;
@@ -58,7 +58,7 @@ public final class OrdersResource {
         final Field market = Field.text("market");
         final Field beforeTime = Field.integer("before_time");
         return List.of(
-            Route.get(PATH, READ, new Answering(ShownOrder.class, Answering.Form.LIST, this::list), market, Field.text("status"),
+            Route.get(PATH, READ, new Responder(ShownOrder.class, Responder.Form.LIST, this::list), market, Field.text("status"),
                 Field.integer("limit"), Field.id("after"), Field.id("before"), beforeTime).optionalBody(),
             Route.delete(PATH, TRADE, one(Done.Counted.class, this::cancelAll), market, Field.text("side")).optionalBody()
                 .failing("Failed to Cancel Orders"),
@@ -66,7 +66,7 @@ public final class OrdersResource {
                 Field.integer("limit")));
     }
 
-    private HttpAnswer list(final HttpCall call) {
+    private HttpResponse list(final HttpCall call) {
         final String status = call.parameters().text("status", "open");
         final int limit = call.parameters().count("limit", ORDERS, ORDERS_MAX);
         final long after = id(call, "after", 0);
@@ -82,7 +82,7 @@ public final class OrdersResource {
     }
 
     /** Orders may end while the pages are read. More are read then, because a short response means that no orders follow. */
-    private HttpAnswer open(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
+    private HttpResponse open(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
         final long accountId = call.principal().accountId();
         final List<OrderPage> pages = new ArrayList<>();
         long lastReadId = after;
@@ -100,21 +100,21 @@ public final class OrdersResource {
                 .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
                 .filter(order -> order.orderId() > after && order.orderId() <= endId).limit(limit).toList();
             if (orders.size() == limit || lastReadId >= before - 1) {
-                return HttpAnswer.ok(orders.stream()
+                return HttpResponse.ok(orders.stream()
                     .map(order -> ShownOrder.of(call.principal(), catalogue.requiredInstrument(order.instrumentId()), order))
                     .toList()).with("X-Report-Number", Long.toString(last.reportNumber()));
             }
         }
     }
 
-    private HttpAnswer all(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
+    private HttpResponse all(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
         final long accountId = call.principal().accountId();
         readYourWrites.awaitAccount(accountId);
         final long beforeNs = beforeNs(call);
         final OrderHistory orders = history.orders();
         final List<History.OrderRow> rows = orders.newest(accountId, instrumentId,
             beforeNs == Long.MAX_VALUE ? before : Math.min(before, orders.firstOrderId(accountId, beforeNs)), limit);
-        return HttpAnswer.ok(rows.stream().filter(row -> row.orderId() > after).map(row -> ShownOrder.of(call.principal(),
+        return HttpResponse.ok(rows.stream().filter(row -> row.orderId() > after).map(row -> ShownOrder.of(call.principal(),
             catalogue.requiredInstrument(row.instrumentId()), row)).toList());
     }
 

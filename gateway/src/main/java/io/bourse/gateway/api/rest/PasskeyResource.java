@@ -13,8 +13,8 @@ import io.bourse.gateway.transport.request.OrNull;
 import java.util.List;
 import java.util.UUID;
 
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.LOGIN;
 
 /** Lists, creates and removes passkeys of the caller. Requires a recent log-in. */

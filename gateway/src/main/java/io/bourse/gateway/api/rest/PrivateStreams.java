@@ -65,10 +65,10 @@ public final class PrivateStreams implements ClusterEventListener {
     private void onRow(final Row row, final long eventSequence) {
         if (row instanceof final Row.Deposit it && hasReaders(it.accountId())) {
             catalogue.findAsset(it.asset()).ifPresent(asset ->
-                publish(it.accountId(), "deposit", eventSequence, WalletAnswers.Deposit.of(asset, it)));
+                publish(it.accountId(), "deposit", eventSequence, WalletResponses.Deposit.of(asset, it)));
         } else if (row instanceof final Row.Payout it && hasReaders(it.accountId())) {
             catalogue.findAsset(it.asset()).ifPresent(asset ->
-                publish(it.accountId(), "withdrawal", eventSequence, WalletAnswers.Payout.of(asset, it)));
+                publish(it.accountId(), "withdrawal", eventSequence, WalletResponses.Payout.of(asset, it)));
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 /**
- * An order in answers, with the same fields whether it comes from the engine or from PostgreSQL.
+ * An order in responses, with the same fields whether it comes from the engine or from PostgreSQL.
  *
  * @param quoteQuantity only from PostgreSQL, like {@code closeReason}
  * @param isPending     only from the engine, for an order of a list

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 
 /** Creates users. A user, its account and its first key are one command. */

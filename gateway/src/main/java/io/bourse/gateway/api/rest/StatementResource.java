@@ -23,7 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import static io.bourse.gateway.transport.http.Answering.many;
+import static io.bourse.gateway.transport.http.Responder.many;
 import static io.bourse.gateway.transport.identity.Access.READ;
 
 /** The books of the caller: ledger, statements and fees. */

@@ -7,9 +7,9 @@ import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.catalogue.Freshness;
-import io.bourse.gateway.transport.http.Answering;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpCall;
+import io.bourse.gateway.transport.http.HttpResponse;
+import io.bourse.gateway.transport.http.Responder;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.http.Router;
 import io.bourse.gateway.transport.request.OrMissing;
@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 
 /** Health, readiness and server time. */
@@ -42,7 +42,7 @@ public final class StatusResource {
 
     /** Account for the query to the members; any would do. */
     private static final long OPERATOR = 0;
-    private static final long ANSWER_TIMEOUT_MS = 2_000;
+    private static final long RESPONSE_TIMEOUT_MS = 2_000;
     private static final String UNDEFINED_TABLE = "42P01";
 
     private final ClusterRequests cluster;
@@ -69,7 +69,7 @@ public final class StatusResource {
 
     public List<Route> routes() {
         return List.of(
-            Route.get(HEALTH, PUBLIC, new Answering(Health.class, Answering.Form.OBJECT, this::health)),
+            Route.get(HEALTH, PUBLIC, new Responder(Health.class, Responder.Form.OBJECT, this::health)),
             Route.get(READY, PUBLIC, one(Ready.class, this::ready)),
             Route.get("/api/v1/time", PUBLIC, one(Time.class, this::time)));
     }
@@ -79,7 +79,7 @@ public final class StatusResource {
         isDraining = true;
     }
 
-    public HttpAnswer health(final HttpCall call) {
+    public HttpResponse health(final HttpCall call) {
         final boolean isConnected = cluster.isConnected();
         final boolean isOpen = registry.isKnownToBeOpen();
         // The exchange is healthy only if clients can also read its markets and receive updates.
@@ -93,7 +93,7 @@ public final class StatusResource {
         final String reason = isConnected && !isOpen && history.isFresh()
             ? "The users are not in the log yet; the log of the gateway says what that waits for."
             : ownProblem.orElse("A part of the exchange does not work or is behind; the other fields say which.");
-        return HttpAnswer.json(isWell ? 200 : 503, new Health(isWell ? "ok" : "unavailable", Version.TEXT,
+        return HttpResponse.json(isWell ? 200 : 503, new Health(isWell ? "ok" : "unavailable", Version.TEXT,
             isConnected ? "connected" : "no leader", freshness.eventSequence(), marketData, history,
             isWell ? null : ServerCode.UNHEALTHY.name(), isWell ? null : reason));
     }
@@ -149,8 +149,8 @@ public final class StatusResource {
      */
     private long membersEventSequence() {
         try {
-            return cluster.balances(OPERATOR).get(ANSWER_TIMEOUT_MS, TimeUnit.MILLISECONDS).eventSequence();
-        } catch (final ExecutionException | TimeoutException noAnswer) {
+            return cluster.balances(OPERATOR).get(RESPONSE_TIMEOUT_MS, TimeUnit.MILLISECONDS).eventSequence();
+        } catch (final ExecutionException | TimeoutException noResponse) {
             return Long.MAX_VALUE;
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -43,7 +43,7 @@ final class UserMessages {
         return switch (report) {
             case OrderReport it ->
                 Optional.ofNullable(catalogue.instrument(it.order().instrumentId())).map(market -> change(it, market));
-            // An answer to a FIX or binary session uses a report number, which must not look like a gap.
+            // A response to a FIX or binary session uses a report number, which must not look like a gap.
             case Report.RequestDone _, Report.QuoteRejected _ -> Optional.of(message("session", report));
             case Report.Balance it -> asset(it.assetId()).map(asset -> message("balance", it, "asset", asset.symbol(),
                 "available", asset.amountText(it.available()), "locked", asset.amountText(it.locked()),
@@ -126,7 +126,7 @@ final class UserMessages {
     private Map<String, Object> position(final Report.Position report, final Asset asset) {
         final Instrument market = catalogue.instrument(report.entry().after().instrumentId());
         final Map<String, Object> message = message("futures", report);
-        message.putAll(Json.fields(FuturesAnswers.Entry.of(asset, market, report.entry())));
+        message.putAll(Json.fields(FuturesResponses.Entry.of(asset, market, report.entry())));
         return message;
     }
 

@@ -22,7 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.PUBLIC;
 import static io.bourse.gateway.transport.identity.Access.READ;
 import static io.bourse.gateway.transport.identity.Access.TRADE;

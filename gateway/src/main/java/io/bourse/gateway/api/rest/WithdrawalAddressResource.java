@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 import static io.bourse.gateway.business.custody.AssetTerms.amount;
-import static io.bourse.gateway.transport.http.Answering.many;
-import static io.bourse.gateway.transport.http.Answering.one;
+import static io.bourse.gateway.transport.http.Responder.many;
+import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
 import static io.bourse.gateway.transport.identity.Access.LOGIN;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;

@@ -42,7 +42,7 @@ import java.util.concurrent.TimeUnit;
 public final class CustodyWebhook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CustodyWebhook.class);
     private static final long POLL_MS = 500;
-    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(10);
     private static final int SECRET_LENGTH_MIN = 16;
     private static final Duration PAUSE_MAX = Duration.ofHours(1);
     private static final int DOUBLINGS_MAX = 12;
@@ -78,7 +78,7 @@ public final class CustodyWebhook implements AutoCloseable {
             throw new IllegalArgumentException("the secret of --custody-webhook-secret-file has less than " +
                 SECRET_LENGTH_MIN + " characters");
         }
-        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(ANSWER_LIMIT)
+        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(RESPONSE_LIMIT)
             .sslContext(Authorities.context(Authorities.ofJavaAnd(caFile))).build();
         this.catalogue = catalogue;
         this.registry = registry;
@@ -123,7 +123,7 @@ public final class CustodyWebhook implements AutoCloseable {
         }
     }
 
-    /** Waits for a free call, which takes at most {@link #ANSWER_LIMIT}: less than the time for which the report is ours. */
+    /** Waits for a free call, which takes at most {@link #RESPONSE_LIMIT}: less than the time for which the report is ours. */
     private void begin(final TransferRow withdrawal) throws InterruptedException {
         final int attempt;
         try {
@@ -168,7 +168,7 @@ public final class CustodyWebhook implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
         try {
             final int status =
-                Deadline.of(ANSWER_LIMIT, () -> http.send(request, HttpResponse.BodyHandlers.discarding())).statusCode();
+                Deadline.of(RESPONSE_LIMIT, () -> http.send(request, HttpResponse.BodyHandlers.discarding())).statusCode();
             return status / 100 == 2 ? null : "status " + status;
         } catch (final IOException failure) {
             return failure.toString();

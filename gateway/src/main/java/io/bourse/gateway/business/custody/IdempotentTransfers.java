@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Answers repeated transfers. The engine executes an id once, but forgets old answers, and release 0.4.0 forgot the ids too. The
- * history has both.
+ * Responds to repeated transfers. The engine executes an id once, but forgets old responses, and release 0.4.0 forgot the ids
+ * too. The history has both.
  */
 public final class IdempotentTransfers {
     private final ClusterRequests cluster;
@@ -67,9 +67,9 @@ public final class IdempotentTransfers {
     }
 
     private Result.Balance balance(final Transfer transfer) {
-        final Balances answer = cluster.balances(transfer.accountId).join();
-        RequestErrors.requireOk(answer.code());
-        final Balance balance = answer.of(transfer.asset.assetId());
+        final Balances response = cluster.balances(transfer.accountId).join();
+        RequestErrors.requireOk(response.code());
+        final Balance balance = response.of(transfer.asset.assetId());
         return new Result.Balance(balance.available(), balance.locked());
     }
 }

@@ -59,7 +59,7 @@ public final class Registry {
         return isOpen || ask(new Find(Index.STATUS.path(), null, false)).isOpen();
     }
 
-    /** Like {@link #isOpen}, by the answers so far. Does not block. */
+    /** Like {@link #isOpen}, by the responses so far. Does not block. */
     public boolean isKnownToBeOpen() {
         return isOpen;
     }
@@ -69,7 +69,7 @@ public final class Registry {
         return queries.apply(Codec.encode(new Find(Index.STATUS.path(), null, false))).eventSequence();
     }
 
-    /** Whether a restore has undone the event. False until the cluster has answered. */
+    /** Whether a restore has undone the event. False until the cluster has responded. */
     public boolean wasUndone(final long eventSequence) {
         if (restores == null && isOpen) {
             restores = list(Row.Restore.class, Index.RESTORE.path());

@@ -80,7 +80,7 @@ public final class UserImport implements AutoCloseable {
         lastObstacle = obstacle;
     }
 
-    /** Returns false while it has to wait for persistence; throws if a store does not answer. */
+    /** Returns false while it has to wait for persistence; throws if a store does not respond. */
     private boolean attempt() {
         if (registry.isOpen()) {
             return true;

@@ -43,7 +43,7 @@ public final class MarketFeed implements MarketLoader {
     record Start(long updateId, BookSnapshot snapshot, long currentUpdateId) {
     }
 
-    private record Request(int instrumentId, BookDepth depth, long nextUpdateId, Consumer<Start> answer) {
+    private record Request(int instrumentId, BookDepth depth, long nextUpdateId, Consumer<Start> response) {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(MarketFeed.class);
@@ -91,19 +91,19 @@ public final class MarketFeed implements MarketLoader {
     }
 
     /**
-     * Requests the start of a subscription, from any thread. The answer has no snapshot if the subscriber can try to continue at
-     * {@code nextUpdateId}. Returns false if too many requests wait.
+     * Requests the start of a subscription, from any thread. The response has no snapshot if the subscriber can try to continue
+     * at {@code nextUpdateId}. Returns false if too many requests wait.
      */
-    boolean request(final int instrumentId, final BookDepth depth, final long nextUpdateId, final Consumer<Start> answer) {
+    boolean request(final int instrumentId, final BookDepth depth, final long nextUpdateId, final Consumer<Start> response) {
         final boolean hasPlace = requestPlaces.tryAcquire();
         if (hasPlace) {
-            requests.add(new Request(instrumentId, depth, nextUpdateId, answer));
+            requests.add(new Request(instrumentId, depth, nextUpdateId, response));
             wakeAgent.run();
         }
         return hasPlace;
     }
 
-    /** Answers one request, or lets it wait for its book. */
+    /** Responds to one request, or lets it wait for its book. */
     public int doWork(final long nowNs) {
         if (!changedBooks.isEmpty()) {
             return 0;
@@ -118,7 +118,7 @@ public final class MarketFeed implements MarketLoader {
             load(request.instrumentId);
         } else {
             requestPlaces.release();
-            request.answer.accept(start(request, book, nowNs));
+            request.response.accept(start(request, book, nowNs));
         }
         return 1;
     }

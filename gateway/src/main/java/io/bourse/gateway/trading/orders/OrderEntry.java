@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /**
  * Sends the new orders of both REST APIs to the engine. The engine knows the client order ids of open orders only. With
- * {@code --client-order-ids once}, a request whose id PostgreSQL knows gets the first answer, without fills, and is not sent.
+ * {@code --client-order-ids once}, a request whose id PostgreSQL knows gets the first response, without fills, and is not sent.
  */
 public final class OrderEntry {
     private static final long LOCK_WAIT_NS = TimeUnit.SECONDS.toNanos(5);

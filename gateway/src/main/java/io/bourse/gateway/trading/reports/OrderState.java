@@ -122,11 +122,11 @@ public final class OrderState {
 
     /** An order after an amend, as far as the outcome implies it. */
     public static OrderState amended(final int instrumentId, final Side side, final Outcome outcome) {
-        return implied(outcome.order().orderId(), instrumentId, side, "", 0).answered(outcome);
+        return implied(outcome.order().orderId(), instrumentId, side, "", 0).changedBy(outcome);
     }
 
     /** The state after an amend or a cancel of this order. */
-    public OrderState answered(final Outcome outcome) {
+    public OrderState changedBy(final Outcome outcome) {
         final OrderState next = changed(outcome.changes());
         next.take(outcome.order());
         return next;

@@ -64,7 +64,7 @@ public final class OrderTracker {
         return true;
     }
 
-    /** Adds the orders of an answer of the engine that it does not know yet. */
+    /** Adds the orders of a response of the engine that it does not know yet. */
     public void add(final OrderPage page) {
         page.orders().forEach(order -> add(OrderState.of(order, page.reportNumber()), Long.MAX_VALUE));
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The connections of each account, and those that wait for the answer to a logon. A session has one connection at a time. */
+/** The connections of each account, and those that wait for the response to a logon. A session has one connection at a time. */
 public final class SessionRegistry {
     private record Key(long accountId, int sessionId) {
     }
@@ -107,7 +107,7 @@ public final class SessionRegistry {
             disconnects.values().stream().allMatch(each -> each.number <= number || elsewhere.contains(each.key()));
     }
 
-    /** Removes and returns the connection that waits for the answer to a logon; null if none does any more. */
+    /** Removes and returns the connection that waits for the response to a logon; null if none does any more. */
     public synchronized ClientConnection takeLogon(final long logonId) {
         final ClientConnection session = logons.remove(logonId);
         if (session != null) {

@@ -27,8 +27,8 @@ import java.util.Date;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One HTTP connection. Requests are answered in the order of their arrival. GET and HEAD requests may run concurrently; any
- * other request runs alone, so that a pipelining client sees its effects in order. With
+ * One HTTP connection. Requests get their responses in the order of their arrival. GET and HEAD requests may run concurrently;
+ * any other request runs alone, so that a pipelining client sees its effects in order. With
  * {@link HttpLimits#PIPELINED_REQUESTS_MAX} unanswered requests, nothing more is read. Runs on the event loop of the
  * connection.
  */
@@ -117,9 +117,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         isContinueExpected = false;
         deadlines.onRequest();
         final Exchange exchange = new Exchange(null);
-        exchange.answer = HttpErrors.answer(error);
+        exchange.response = HttpErrors.response(error);
         exchanges.add(exchange);
-        writeAnswered();
+        writeResponses();
     }
 
     void onExpectContinue() {
@@ -134,7 +134,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void startWhatMay() {
         if (!context.channel().isWritable()) {
-            // The client does not read its answers, or is gone.
+            // The client does not read its responses, or is gone.
             return;
         }
         boolean allSafe = true;
@@ -155,21 +155,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             upgrade(exchange);
             return;
         }
-        router.answer(exchange.request).whenComplete((answer, ex) -> {
-            // Always through the event loop, even if the answer is complete: pipelined requests would recurse.
+        router.respond(exchange.request).whenComplete((response, ex) -> {
+            // Always through the event loop, even if the response is complete: pipelined requests would recurse.
             context.executor().execute(() -> {
-                exchange.answer = answer;
-                writeAnswered();
+                exchange.response = response;
+                writeResponses();
             });
         });
     }
 
     private void upgrade(final Exchange exchange) {
-        final HttpAnswer refusal = upgrade.refusal(exchange.request);
+        final HttpResponse refusal = upgrade.refusal(exchange.request);
         if (refusal != null || exchanges.peek() != exchange) {
-            exchange.answer = refusal != null ? refusal :
-                HttpErrors.answer(RequestCode.BAD_UPGRADE.error("An upgrade cannot be pipelined."));
-            writeAnswered();
+            exchange.response = refusal != null ? refusal :
+                HttpErrors.response(RequestCode.BAD_UPGRADE.error("An upgrade cannot be pipelined."));
+            writeResponses();
             return;
         }
         isLast = true;
@@ -178,16 +178,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         upgrade.upgrade(context, exchange.request);
     }
 
-    private void writeAnswered() {
+    private void writeResponses() {
         if (isUpgraded) {
             return;
         }
         boolean written = false;
-        while (!exchanges.isEmpty() && exchanges.peek().answer != null) {
+        while (!exchanges.isEmpty() && exchanges.peek().response != null) {
             final Exchange exchange = exchanges.poll();
             isLast |= isEndedByDrain() && exchanges.isEmpty();
             final boolean isClosing = isLast && exchanges.isEmpty();
-            final ChannelFuture future = context.write(response(exchange, isClosing));
+            final ChannelFuture future = context.write(message(exchange, isClosing));
             written = true;
             if (isClosing) {
                 future.addListener(ignored -> linger());
@@ -197,7 +197,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             context.flush();
             writeContinue();
             if (exchanges.isEmpty()) {
-                deadlines.onAnswered();
+                deadlines.onResponded();
             }
             if (!isLast && exchanges.size() < HttpLimits.PIPELINED_REQUESTS_MAX) {
                 context.channel().config().setAutoRead(true);
@@ -214,7 +214,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Delays the close: a socket that is closed with unread bytes sends a reset, which may overtake the answer. */
+    /** Delays the close: a socket that is closed with unread bytes sends a reset, which may overtake the response. */
     private void linger() {
         if (context.channel() instanceof final DuplexChannel channel) {
             channel.config().setAutoRead(true);
@@ -223,33 +223,33 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         context.executor().schedule(() -> context.close(), HttpLimits.LINGER_MS, TimeUnit.MILLISECONDS);
     }
 
-    private static FullHttpResponse response(final Exchange exchange, final boolean isClosing) {
-        final HttpAnswer answer = exchange.answer;
+    private static FullHttpResponse message(final Exchange exchange, final boolean isClosing) {
+        final HttpResponse response = exchange.response;
         final boolean isHead = exchange.request != null && "HEAD".equals(exchange.request.method());
-        final FullHttpResponse response = new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()),
-            isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
-        response.headers()
-            .set(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
+        final FullHttpResponse message = new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()),
+            isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(response.body()));
+        message.headers()
+            .set(HttpHeaderNames.CONTENT_TYPE, response.contentType())
             .set("X-Content-Type-Options", "nosniff")
             .set("Referrer-Policy", "no-referrer")
             .set(HttpHeaderNames.DATE, DateFormatter.format(Date.from(Instant.now())));
-        if (answer.status() != 204) {
-            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
+        if (response.status() != 204) {
+            message.headers().set(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
         }
-        answer.headers().forEach((name, value) -> response.headers().set(name, value));
+        response.headers().forEach((name, value) -> message.headers().set(name, value));
         if (isClosing) {
-            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         } else {
-            response.headers().set("Keep-Alive", "timeout=" + HttpLimits.KEEP_ALIVE_ANNOUNCED_SECONDS);
+            message.headers().set("Keep-Alive", "timeout=" + HttpLimits.KEEP_ALIVE_ANNOUNCED_SECONDS);
         }
-        return response;
+        return message;
     }
 
     private static final class Exchange {
         private final RawRequest request;
         private boolean isStarted;
-        private HttpAnswer answer;
+        private HttpResponse response;
 
         private Exchange(final RawRequest request) {
             this.request = request;

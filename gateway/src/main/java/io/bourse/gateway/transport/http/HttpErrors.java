@@ -12,12 +12,12 @@ public final class HttpErrors {
     }
 
     /** The response to a request that has no route. */
-    public static HttpAnswer answer(final RequestError error) {
-        return answer(error, null);
+    public static HttpResponse response(final RequestError error) {
+        return response(error, null);
     }
 
     /** @param failureStatus the text of the route's field {@code status}; null for none */
-    static HttpAnswer answer(final RequestError error, final String failureStatus) {
+    static HttpResponse response(final RequestError error, final String failureStatus) {
         final Map<String, Object> body = new LinkedHashMap<>();
         if (failureStatus != null) {
             body.put("status", failureStatus);
@@ -25,11 +25,11 @@ public final class HttpErrors {
         body.put("code", error.code().name());
         body.put("reason", error.getMessage());
         body.putAll(error.details());
-        final HttpAnswer answer = HttpAnswer.json(status(error.code()), body);
+        final HttpResponse response = HttpResponse.json(status(error.code()), body);
         if (error.retryAfterSeconds() > 0) {
-            return answer.with("Retry-After", Long.toString(error.retryAfterSeconds()));
+            return response.with("Retry-After", Long.toString(error.retryAfterSeconds()));
         }
-        return answer.status() == 401 ? answer.with("WWW-Authenticate", "Bearer") : answer;
+        return response.status() == 401 ? response.with("WWW-Authenticate", "Bearer") : response;
     }
 
     /** The HTTP status of a code. */

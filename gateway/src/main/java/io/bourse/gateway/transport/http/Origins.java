@@ -37,23 +37,23 @@ public final class Origins {
         return origin != null && !isAllowed(origin, request);
     }
 
-    HttpAnswer allow(final RawRequest request, final HttpAnswer answer) {
+    HttpResponse allow(final RawRequest request, final HttpResponse response) {
         final String origin = request.headers().get("Origin");
         if (origin == null || !isAllowed(origin, request)) {
-            return answer;
+            return response;
         }
-        final Map<String, String> headers = new LinkedHashMap<>(answer.headers());
+        final Map<String, String> headers = new LinkedHashMap<>(response.headers());
         headers.put("Access-Control-Allow-Origin", origin);
         headers.put("Vary", "Origin");
-        return answer.withHeaders(headers);
+        return response.withHeaders(headers);
     }
 
-    HttpAnswer preflight(final RawRequest request, final String methods) {
+    HttpResponse preflight(final RawRequest request, final String methods) {
         if (request.headers().get("Access-Control-Request-Method") == null || request.headers().get("Origin") == null ||
             isForeign(request)) {
             return null;
         }
-        return allow(request, new HttpAnswer(204, "text/plain", new byte[0], Map.of(
+        return allow(request, new HttpResponse(204, "text/plain", new byte[0], Map.of(
             "Access-Control-Allow-Methods", methods,
             "Access-Control-Allow-Headers", "Authorization, Content-Type, X-API-KEY, X-TIMESTAMP, X-SIGNATURE",
             "Access-Control-Max-Age", "600")));

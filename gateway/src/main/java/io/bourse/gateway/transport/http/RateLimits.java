@@ -27,19 +27,19 @@ public record RateLimits(RequestWeights weights, OrderCounts orders) {
     }
 
     /**
-     * Counts the orders of a request, answers it, and adds the counts to the answer.
+     * Counts the orders of a request, responds to it, and adds the counts to the response.
      *
      * @throws RequestError 429 if there are too many
      */
-    public HttpAnswer counting(final Principal caller, final int orderCount, final Supplier<HttpAnswer> answering) {
+    public HttpResponse counting(final Principal caller, final int orderCount, final Supplier<HttpResponse> responding) {
         orders.add(caller.user().masterAccountId(), orderCount);
-        return withCounts(answering.get(), caller);
+        return withCounts(responding.get(), caller);
     }
 
-    /** Adds the caller's counts of orders to the headers of an answer. */
-    public HttpAnswer withCounts(final HttpAnswer answer, final Principal caller) {
+    /** Adds the caller's counts of orders to the headers of a response. */
+    public HttpResponse withCounts(final HttpResponse response, final Principal caller) {
         final long accountId = caller.user().masterAccountId();
-        return answer.with(ORDERS_10S_HEADER, Integer.toString(orders.of10Seconds(accountId)))
+        return response.with(ORDERS_10S_HEADER, Integer.toString(orders.of10Seconds(accountId)))
             .with(ORDERS_DAY_HEADER, Integer.toString(orders.ofDay(accountId)));
     }
 }

@@ -16,7 +16,7 @@ import java.util.Locale;
  * @param headers       exactly as sent
  * @param body          empty for none
  * @param remoteAddress of the client, without port
- * @param keepAlive     whether the connection stays open after the answer
+ * @param keepAlive     whether the connection stays open after the response
  */
 public record RawRequest(
     String method, String target, HttpHeaders headers, byte[] body, String remoteAddress, boolean keepAlive) {
@@ -56,7 +56,7 @@ public record RawRequest(
             "forwarded".equals(name) || "via".equals(name) || "x-real-ip".equals(name) || name.startsWith("x-forwarded"));
     }
 
-    /** The method of the route that answers: HEAD is GET without the body of the answer. */
+    /** The method of the route that responses: HEAD is GET without the body of the response. */
     public String routeMethod() {
         return isSafe() ? "GET" : method;
     }

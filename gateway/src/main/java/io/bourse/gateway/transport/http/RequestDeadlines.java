@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * the decoder, because only there the first byte of a request is visible. One timer per connection.
  */
 final class RequestDeadlines extends ChannelInboundHandlerAdapter {
-    private enum Phase { IDLE, HEADERS, BODY, ANSWERING }
+    private enum Phase { IDLE, HEADERS, BODY, RESPONDING }
 
     private final Timing timing;
     private Phase phase = Phase.IDLE;
@@ -55,19 +55,19 @@ final class RequestDeadlines extends ChannelInboundHandlerAdapter {
         enter(Phase.BODY, phase == Phase.HEADERS ? beginNs : System.nanoTime(), timing.requestMs);
     }
 
-    /** A request is complete. No deadline applies until it is answered. */
+    /** A request is complete. No deadline applies until it gets its response. */
     void onRequest() {
-        phase = Phase.ANSWERING;
+        phase = Phase.RESPONDING;
     }
 
-    /** All requests are answered. */
-    void onAnswered() {
-        if (phase == Phase.ANSWERING) {
+    /** All requests have their responses. */
+    void onResponded() {
+        if (phase == Phase.RESPONDING) {
             enter(Phase.IDLE, System.nanoTime(), timing.keepAliveMs);
         }
     }
 
-    /** Whether no request is arriving or being answered. */
+    /** Whether no request is arriving or waiting for its response. */
     boolean isIdle() {
         return phase == Phase.IDLE;
     }
@@ -87,11 +87,11 @@ final class RequestDeadlines extends ChannelInboundHandlerAdapter {
             return;
         }
         final long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
-        if (phase != Phase.ANSWERING && leftMs <= 0) {
+        if (phase != Phase.RESPONDING && leftMs <= 0) {
             context.close();
         } else {
             // A shorter deadline may start meanwhile, so the delay is never longer than the shortest one.
-            schedule(phase == Phase.ANSWERING ? timing.headersMs : Math.clamp(leftMs, 10, timing.headersMs));
+            schedule(phase == Phase.RESPONDING ? timing.headersMs : Math.clamp(leftMs, 10, timing.headersMs));
         }
     }
 }

@@ -18,12 +18,12 @@ public final class RequestMetrics {
     }
 
     /**
-     * A request was answered.
+     * A request got its response.
      *
      * @param method  of its route, as {@code path}; both are empty if no route matches, which bounds the number of metrics
      * @param startNs of {@link System#nanoTime()}
      */
-    public static void answered(final String method, final String path, final int status, final long startNs) {
+    public static void onResponse(final String method, final String path, final int status, final long startNs) {
         Timer.builder("bourse.http.requests").description("Time from the last byte of a request to its response")
             .tags("method", method, "path", path, "status", Integer.toString(status))
             .serviceLevelObjectives(BUCKETS).register(Metrics.globalRegistry)

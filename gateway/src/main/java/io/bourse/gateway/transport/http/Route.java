@@ -17,12 +17,12 @@ import java.util.Map;
  * @param access        who may call it
  * @param body          whether a JSON body is read
  * @param fields        accepted in query and body, by name
- * @param answer        what it answers with; null is allowed only outside of {@code /api/v1}
+ * @param response        what it responds with; null is allowed only outside of {@code /api/v1}
  * @param failureStatus value of the field {@code status} in errors; null for none
  * @param handler       called on a virtual thread
  */
 public record Route(
-    String method, String path, Access access, Body body, Map<String, Field> fields, Answering answer,
+    String method, String path, Access access, Body body, Map<String, Field> fields, Responder response,
     String failureStatus, Handler handler) {
     /** Lets the caller act as one of its sub-accounts. All READ and TRADE routes have this field. */
     public static final Field SUB_ACCOUNT = Field.text("sub_account");
@@ -34,11 +34,11 @@ public record Route(
     /** Whether a JSON body is read. */
     public enum Body { NONE, OPTIONAL, REQUIRED }
 
-    /** Answers a call; may throw {@link RequestError}. */
+    /** Responds to a call; may throw {@link RequestError}. */
     @FunctionalInterface
     public interface Handler {
-        /** Returns the answer; may block. */
-        HttpAnswer handle(HttpCall call);
+        /** Returns the response; may block. */
+        HttpResponse handle(HttpCall call);
     }
 
     /** A GET without body. */
@@ -63,17 +63,17 @@ public record Route(
 
     /** Returns a copy with an optional body. */
     public Route optionalBody() {
-        return new Route(method, path, access, Body.OPTIONAL, fields, answer, failureStatus, handler);
+        return new Route(method, path, access, Body.OPTIONAL, fields, response, failureStatus, handler);
     }
 
     /** Returns a copy with a field {@code status} in its errors. */
     public Route failing(final String status) {
-        return new Route(method, path, access, body, fields, answer, status, handler);
+        return new Route(method, path, access, body, fields, response, status, handler);
     }
 
     /** Returns a copy with another handler. */
     public Route with(final Handler newHandler) {
-        return new Route(method, path, access, body, fields, answer, failureStatus, newHandler);
+        return new Route(method, path, access, body, fields, response, failureStatus, newHandler);
     }
 
     /** Whether calls are audited: they change accounts or the exchange, not only orders and money of the caller. */
@@ -128,7 +128,7 @@ public record Route(
         final String method, final String path, final Access access, final Body body, final Handler handler,
         final Field... fields) {
         return new Route(method, path, access, body, byName(method, access, fields),
-            handler instanceof final Answering answering ? answering : null, null, handler);
+            handler instanceof final Responder responding ? responding : null, null, handler);
     }
 
     private static Map<String, Field> byName(final String method, final Access access, final Field... fields) {

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Answers requests: finds the route, checks the syntax, authenticates the caller, calls the handler of the route, and
- * converts every failure to an error answer. Requests are checked in this order: syntax, identity, semantics, engine.
+ * Responds to requests: finds the route, checks the syntax, authenticates the caller, calls the handler of the route, and
+ * converts every failure to an error response. Requests are checked in this order: syntax, identity, semantics, engine.
  */
 public final class Router {
     public static final String USER_ID = "user_id";
@@ -47,20 +47,20 @@ public final class Router {
     private final Origins origins;
     private final Workers workers;
     private final RateLimits limits;
-    private final Function<RawRequest, CompletableFuture<HttpAnswer>> compatibleApi;
+    private final Function<RawRequest, CompletableFuture<HttpResponse>> compatibleApi;
 
     /**
      * @param routes        all of them
      * @param pages         files at exact paths, read at start
      * @param authenticator of routes that are not public
      * @param origins       of web pages that may use the API
-     * @param compatibleApi answers requests for its own paths, and returns null for others
+     * @param compatibleApi responds to requests for its own paths, and returns null for others
      * @param workers       run the handlers
      * @param limits        of the routes
      */
     public Router(
         final List<Route> routes, final Map<String, WebFile> pages, final Authenticator authenticator,
-        final Origins origins, final Function<RawRequest, CompletableFuture<HttpAnswer>> compatibleApi,
+        final Origins origins, final Function<RawRequest, CompletableFuture<HttpResponse>> compatibleApi,
         final Workers workers, final RateLimits limits) {
         this.limits = limits;
         this.workers = workers;
@@ -72,18 +72,18 @@ public final class Router {
         this.origins = origins;
     }
 
-    /** Answers a request within a deadline. The future never completes exceptionally. */
-    CompletableFuture<HttpAnswer> answer(final RawRequest request) {
+    /** Responds to a request within a deadline. The future never completes exceptionally. */
+    CompletableFuture<HttpResponse> respond(final RawRequest request) {
         final long startNs = System.nanoTime();
         final Map<String, Route> candidates = new HashMap<>();
         try {
-            final CompletableFuture<HttpAnswer> compatible = compatibleApi.apply(request);
+            final CompletableFuture<HttpResponse> compatible = compatibleApi.apply(request);
             if (compatible != null) {
-                return compatible.thenApply(answer -> origins.allow(request, answer));
+                return compatible.thenApply(response -> origins.allow(request, response));
             }
             final WebFile page = pages.get(request.path());
             if (page != null && request.isSafe()) {
-                return CompletableFuture.completedFuture(page.answer(request));
+                return CompletableFuture.completedFuture(page.respond(request));
             }
             final Map<String, String> pathValues = match(request, candidates);
             final Route route = candidates.get(request.routeMethod());
@@ -92,27 +92,27 @@ public final class Router {
             }
             final Work work = route.work(request.body());
             final long usedWeight = limits.weights().use(work, request.network(), route.weight());
-            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.ANSWER_DEADLINE_MS));
-            final Supplier<HttpAnswer> handling = () -> deadline.during(() -> answer(request, route, work, pathValues));
+            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.RESPONSE_DEADLINE_MS));
+            final Supplier<HttpResponse> handling = () -> deadline.during(() -> respond(request, route, work, pathValues));
             return workers.submit(work, request.network(),
                     () -> route.changesOrders() ? authenticator.inOneTrip(handling) : handling.get())
-                .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
-                .handle((answer, ex) -> ex == null ? answer : failed(RequestErrors.of(ex, deadline), ex, route))
-                .thenApply(answer ->
-                    answered(request, route, startNs, answer).with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
+                .orTimeout(HttpLimits.RESPONSE_DEADLINE_MS, TimeUnit.MILLISECONDS)
+                .handle((response, ex) -> ex == null ? response : failed(RequestErrors.of(ex, deadline), ex, route))
+                .thenApply(response ->
+                    responded(request, route, startNs, response).with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException ex) {
             final Route route = candidates.get(request.routeMethod());
-            return CompletableFuture.completedFuture(answered(request, route, startNs, failed(RequestErrors.of(ex), ex, route)));
+            return CompletableFuture.completedFuture(responded(request, route, startNs, failed(RequestErrors.of(ex), ex, route)));
         }
     }
 
-    private HttpAnswer answered(final RawRequest request, final Route route, final long startNs, final HttpAnswer answer) {
-        RequestMetrics.answered(
-            route == null ? "" : route.method(), route == null ? "" : route.path(), answer.status(), startNs);
-        return origins.allow(request, answer);
+    private HttpResponse responded(final RawRequest request, final Route route, final long startNs, final HttpResponse response) {
+        RequestMetrics.onResponse(
+            route == null ? "" : route.method(), route == null ? "" : route.path(), response.status(), startNs);
+        return origins.allow(request, response);
     }
 
-    private HttpAnswer answer(
+    private HttpResponse respond(
         final RawRequest request, final Route route, final Work work, final Map<String, String> pathValues) {
         if (!request.isSafe() && origins.isForeign(request)) {
             throw AccessCode.FOREIGN_ORIGIN.error("Pages of this origin may not change anything here.");
@@ -200,9 +200,9 @@ public final class Router {
             c >= '0' && c <= '9' || c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
     }
 
-    private HttpAnswer withoutRoute(final RawRequest request, final Map<String, Route> candidates, final boolean isPage) {
+    private HttpResponse withoutRoute(final RawRequest request, final Map<String, Route> candidates, final boolean isPage) {
         if (candidates.isEmpty() && !isPage) {
-            return HttpErrors.answer(RequestCode.NOT_FOUND.error("There is nothing at this path."));
+            return HttpErrors.response(RequestCode.NOT_FOUND.error("There is nothing at this path."));
         }
         final TreeSet<String> methods = new TreeSet<>(candidates.keySet());
         if (isPage) {
@@ -213,20 +213,20 @@ public final class Router {
         }
         final String allow = String.join(", ", methods);
         if ("OPTIONS".equals(request.method())) {
-            final HttpAnswer preflight = origins.preflight(request, allow);
+            final HttpResponse preflight = origins.preflight(request, allow);
             if (preflight != null) {
                 return preflight;
             }
         }
-        return HttpErrors.answer(RequestCode.METHOD_NOT_ALLOWED.error("This path allows only " + allow + "."))
+        return HttpErrors.response(RequestCode.METHOD_NOT_ALLOWED.error("This path allows only " + allow + "."))
             .with("Allow", allow);
     }
 
-    private static HttpAnswer failed(final RequestError error, final Throwable ex, final Route route) {
+    private static HttpResponse failed(final RequestError error, final Throwable ex, final Route route) {
         RequestMetrics.refused(error.code());
         if (error.code() == ServerCode.INTERNAL) {
             LOG.error("{} {} failed", route == null ? "" : route.method(), route == null ? "" : route.path(), ex);
         }
-        return HttpErrors.answer(error, route == null ? null : route.failureStatus());
+        return HttpErrors.response(error, route == null ? null : route.failureStatus());
     }
 }

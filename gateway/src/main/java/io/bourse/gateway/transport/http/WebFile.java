@@ -9,25 +9,25 @@ import java.util.zip.GZIPOutputStream;
 
 /** A file of the web page, compressed once for clients that accept gzip. */
 public final class WebFile {
-    private final HttpAnswer plain;
+    private final HttpResponse plain;
     /** Made for its first reader, so that a gateway's start does not wait for it. */
-    private HttpAnswer packed;
+    private HttpResponse packed;
 
     WebFile(final String contentType, final byte[] body, final Map<String, String> headers) {
         final Map<String, String> all = new LinkedHashMap<>(headers);
         all.put("Vary", "Accept-Encoding");
-        plain = new HttpAnswer(200, contentType, body, Map.copyOf(all));
+        plain = new HttpResponse(200, contentType, body, Map.copyOf(all));
     }
 
-    HttpAnswer answer(final RawRequest request) {
+    HttpResponse respond(final RawRequest request) {
         return takesGzip(request.headers().get("Accept-Encoding")) ? packed() : plain;
     }
 
-    private synchronized HttpAnswer packed() {
+    private synchronized HttpResponse packed() {
         if (packed == null) {
             final Map<String, String> all = new LinkedHashMap<>(plain.headers());
             all.put("Content-Encoding", "gzip");
-            packed = new HttpAnswer(200, plain.contentType(), pack(plain.body()), Map.copyOf(all));
+            packed = new HttpResponse(200, plain.contentType(), pack(plain.body()), Map.copyOf(all));
         }
         return packed;
     }

@@ -42,9 +42,9 @@ public final class Audit {
     public <T> T around(final Demand demand, final Map<String, Object> before, final Supplier<T> work) {
         final long entryId = log.begin(demand.actor, demand.action, demand.subject, Json.text(demand.request));
         try {
-            final T answer = work.get();
+            final T response = work.get();
             end(entryId, "OK", before);
-            return answer;
+            return response;
         } catch (final RuntimeException failure) {
             end(entryId, RequestErrors.of(failure).code().name(), before);
             throw failure;

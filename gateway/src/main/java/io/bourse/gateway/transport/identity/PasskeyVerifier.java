@@ -66,7 +66,7 @@ public final class PasskeyVerifier {
     }
 
     /**
-     * Answer of a browser to a challenge.
+     * Response of a browser to a challenge.
      *
      * @param userHandle id of the user as stored by the authenticator; null for none
      */

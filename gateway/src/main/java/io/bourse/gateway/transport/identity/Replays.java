@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 
-/** Asks the engine whether a request is new, so that the answer is the same at every gateway and after every restart. */
+/** Asks the engine whether a request is new, so that the response is the same at every gateway and after every restart. */
 public final class Replays {
     private static final Set<Scope> READ_ONLY = Set.of(Scope.READ);
     private static final int NONCE_DIGITS = 16;
@@ -46,7 +46,7 @@ public final class Replays {
      * Marks a request as received. Blocks for {@link Policy#ONCE}, except within {@link #inOneTrip}.
      *
      * @param content identifies the request, and depends on its timestamp
-     * @throws RequestError 409 if it was received before, 503 if the engine does not answer
+     * @throws RequestError 409 if it was received before, 503 if the engine does not respond
      */
     void admit(final Policy policy, final Principal caller, final long timestampMs, final byte[]... content) {
         // A key that only reads must not use up the nonces of its account.

@@ -47,7 +47,7 @@ final class UserCache<V> {
             reading = readings.get(name);
         }
         final Reading<V> current = reading == null ? read(name, reader, nowMs) : reading;
-        return entry == null || nowMs - entry.readMs >= HELD_MAX_MS ? current.answer :
+        return entry == null || nowMs - entry.readMs >= HELD_MAX_MS ? current.response :
             CompletableFuture.completedFuture(entry.value);
     }
 
@@ -77,9 +77,9 @@ final class UserCache<V> {
         workers.submit(reader::get).whenComplete((found, failure) -> {
             onRead(name, reading, found);
             if (failure == null) {
-                reading.answer.complete(found);
+                reading.response.complete(found);
             } else {
-                reading.answer.completeExceptionally(failure);
+                reading.response.completeExceptionally(failure);
             }
         });
         return reading;
@@ -102,6 +102,6 @@ final class UserCache<V> {
     private record Entry<V>(Optional<V> value, long readMs) {
     }
 
-    private record Reading<V>(CompletableFuture<Optional<V>> answer, long beganMs) {
+    private record Reading<V>(CompletableFuture<Optional<V>> response, long beganMs) {
     }
 }

@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 public final class Workers implements AutoCloseable {
     /** Concurrent password hashes. Each takes a core and 19 MiB. */
     static final int PASSWORD_THREADS = 2;
-    /** Queued password hashes; further ones are answered with 429. */
+    /** Queued password hashes; further ones get 429. */
     static final int PASSWORD_QUEUE_MAX = 50;
-    /** Queued and running password hashes of one client address; further ones are answered with 429. */
+    /** Queued and running password hashes of one client address; further ones get 429. */
     static final int PASSWORD_QUEUE_PER_ADDRESS_MAX = 10;
 
     private final ExecutorService executor =

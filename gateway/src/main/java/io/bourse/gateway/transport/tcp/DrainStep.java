@@ -52,20 +52,22 @@ public sealed interface DrainStep {
                 " seconds to keep your orders";
         }
 
-        /** Runs {@code end} once all is answered or the time is up, unless the connection ends first. For its event loop. */
-        public void afterResponses(final Channel channel, final BooleanSupplier isAnswered, final Runnable end) {
-            look(channel, isAnswered, end, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RESPONSES_MS_MAX));
+        /**
+         * Runs {@code end} once all responses are sent or the time is up, unless the connection ends first. For its event loop.
+         */
+        public void afterResponses(final Channel channel, final BooleanSupplier hasResponse, final Runnable end) {
+            look(channel, hasResponse, end, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RESPONSES_MS_MAX));
         }
 
         private static void look(
-            final Channel channel, final BooleanSupplier isAnswered, final Runnable end, final long deadlineNs) {
+            final Channel channel, final BooleanSupplier hasResponse, final Runnable end, final long deadlineNs) {
             if (!channel.isActive()) {
                 return;
             }
-            if (isAnswered.getAsBoolean() || System.nanoTime() - deadlineNs >= 0) {
+            if (hasResponse.getAsBoolean() || System.nanoTime() - deadlineNs >= 0) {
                 end.run();
             } else {
-                channel.eventLoop().schedule(() -> look(channel, isAnswered, end, deadlineNs), LOOK_MS, TimeUnit.MILLISECONDS);
+                channel.eventLoop().schedule(() -> look(channel, hasResponse, end, deadlineNs), LOOK_MS, TimeUnit.MILLISECONDS);
             }
         }
     }

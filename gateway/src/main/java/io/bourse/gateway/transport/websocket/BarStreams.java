@@ -65,10 +65,10 @@ final class BarStreams {
             wanted.forEach(stream -> stream.nextMs = 0);
         }
         toldUntilMs = progress.completeUntilMs();
-        final List<NewBars> answers =
+        final List<NewBars> responses =
             history.barsSince(wanted.stream().map(Stream::request).toList(), progress.completeUntilMs());
-        for (int i = 0; i < answers.size(); i++) {
-            wanted.get(i).tell(answers.get(i));
+        for (int i = 0; i < responses.size(); i++) {
+            wanted.get(i).tell(responses.get(i));
         }
         told = progress;
     }
@@ -96,15 +96,15 @@ final class BarStreams {
             return new BarsRequest(instrument.instrumentId(), interval, nextMs);
         }
 
-        private void tell(final NewBars answer) {
-            for (final KlineRow bar : answer.bars()) {
-                final boolean isClosed = bar != answer.bars().getLast();
+        private void tell(final NewBars response) {
+            for (final KlineRow bar : response.bars()) {
+                final boolean isClosed = bar != response.bars().getLast();
                 if (isClosed || !bar.equals(newest)) {
                     formatsByName.forEach((name, format) -> hub.onUpdate(name, format.text(bar, interval, isClosed)));
                 }
                 newest = bar;
             }
-            nextMs = answer.nextMs();
+            nextMs = response.nextMs();
         }
     }
 }

@@ -43,7 +43,7 @@ public abstract class SessionCommands {
         // Nothing to do by default.
     }
 
-    /** Executes one message and answers it, even if it is invalid. It may complete later, see {@link #await}. */
+    /** Executes one message and responds to it, even if it is invalid. It may complete later, see {@link #await}. */
     protected abstract void execute(String text);
 
     final boolean isBusy() {

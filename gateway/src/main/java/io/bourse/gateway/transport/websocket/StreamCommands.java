@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The messages of a client that subscribes to streams: {@code {"method":..,"params":..,"id":..}}. Each is answered with a
+ * The messages of a client that subscribes to streams: {@code {"method":..,"params":..,"id":..}}. Each gets a
  * result or an error, and with its id unchanged. An error changes nothing and leaves the connection open. Streams have the
  * names of our API or those of published client libraries.
  */
@@ -147,7 +147,7 @@ final class StreamCommands extends SessionCommands {
         if (names.stream().anyMatch(name -> streamsOf(name).isEmpty())) {
             throw RequestCode.UNKNOWN_STREAM.error(KNOWN);
         }
-        await(catalogueOf(names), (nothing, failure) -> answering(id, failure, () -> {
+        await(catalogueOf(names), (nothing, failure) -> responding(id, failure, () -> {
             final List<String> streams = names.stream().map(this::canonical).distinct().toList();
             if (streams.contains(null)) {
                 throw catalogue.unknown(RequestCode.UNKNOWN_STREAM, KNOWN);
@@ -170,7 +170,7 @@ final class StreamCommands extends SessionCommands {
         if (session().subscriptions().contains(WebSocketSession.USER_STREAM)) {
             throw RequestCode.ALREADY_SUBSCRIBED.error("Unsubscribe from the stream user before you resume it.");
         }
-        await(catalogueOf(names), (nothing, failure) -> answering(id, failure, () ->
+        await(catalogueOf(names), (nothing, failure) -> responding(id, failure, () ->
             await(subscribe(WebSocketSession.USER_STREAM, Long.parseLong(nextReport)), (begun, missing) -> {
                 if (missing == null) {
                     succeed(null, id);
@@ -191,7 +191,7 @@ final class StreamCommands extends SessionCommands {
             CompletableFuture.completedFuture(null) : catalogue.refreshSoon();
     }
 
-    /** Adds subscriptions. After the client has received the answer, no update is missing. */
+    /** Adds subscriptions. After the client has received the response, no update is missing. */
     private void subscribeAll(final List<String> streams, final Runnable onDone, final Consumer<RequestError> onError) {
         final List<String> added = streams.stream().filter(stream -> !session().subscriptions().contains(stream)).toList();
         if (session().subscriptions().size() + added.size() > WebSocketLimits.SUBSCRIPTIONS_MAX) {
@@ -260,7 +260,7 @@ final class StreamCommands extends SessionCommands {
             found = submit(() -> authenticator.signed(apiKey, text(fields.get("signature")),
                 new RequestSignature(text(fields.get("timestamp")), AUTH_METHOD, AUTH_TARGET, new byte[0]), client.address()));
         }
-        await(found, (newPrincipal, failure) -> answering(id, failure, () -> {
+        await(found, (newPrincipal, failure) -> responding(id, failure, () -> {
             // Operators have no reports: their account id is that of the exchange's fees.
             if (newPrincipal.isOperator() || newPrincipal.user().blocked()) {
                 throw RequestError.notAuthenticated();
@@ -276,7 +276,7 @@ final class StreamCommands extends SessionCommands {
         }));
     }
 
-    private void answering(final Object id, final Throwable failure, final Runnable action) {
+    private void responding(final Object id, final Throwable failure, final Runnable action) {
         try {
             if (failure != null) {
                 throw RequestErrors.of(failure);

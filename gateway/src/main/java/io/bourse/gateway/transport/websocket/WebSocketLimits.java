@@ -12,7 +12,7 @@ public final class WebSocketLimits {
     public static final int FRAMES_PER_SECOND = 50;
     /** Maximum burst of frames. */
     public static final int FRAMES_BURST = 200;
-    /** Subscriptions of one connection; beyond it SUBSCRIBE is answered with an error. */
+    /** Subscriptions of one connection; beyond it SUBSCRIBE gets an error. */
     public static final int SUBSCRIPTIONS_MAX = 1_024;
     /** Messages that wait until the one before them is complete; beyond it no more are read. */
     public static final int MESSAGES_WAITING_MAX = 64;

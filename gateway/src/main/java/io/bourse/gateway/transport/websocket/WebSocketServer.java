@@ -1,8 +1,8 @@
 package io.bourse.gateway.transport.websocket;
 
 import io.bourse.gateway.trading.catalogue.Catalogue;
-import io.bourse.gateway.transport.http.HttpAnswer;
 import io.bourse.gateway.transport.http.HttpErrors;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.HttpServer;
 import io.bourse.gateway.transport.http.Origins;
 import io.bourse.gateway.transport.http.RawRequest;
@@ -99,30 +99,30 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     }
 
     @Override
-    public HttpAnswer refusal(final RawRequest request) {
+    public HttpResponse refusal(final RawRequest request) {
         if (!"GET".equals(request.method())) {
-            return HttpErrors.answer(RequestCode.METHOD_NOT_ALLOWED.error("A WebSocket is opened with GET."))
+            return HttpErrors.response(RequestCode.METHOD_NOT_ALLOWED.error("A WebSocket is opened with GET."))
                 .with("Allow", "GET");
         }
         if (!VERSION.equals(request.headers().get("Sec-WebSocket-Version")) ||
             !request.headers().containsValue("Upgrade", "websocket", true)) {
-            return HttpErrors.answer(RequestCode.UPGRADE_REQUIRED.error("Only WebSocket version 13 is supported."))
+            return HttpErrors.response(RequestCode.UPGRADE_REQUIRED.error("Only WebSocket version 13 is supported."))
                 .with("Upgrade", "websocket").with("Connection", "Upgrade").with("Sec-WebSocket-Version", VERSION);
         }
         final String key = request.headers().get("Sec-WebSocket-Key");
         if (!request.headers().containsValue("Connection", "upgrade", true) || key == null ||
             key.trim().length() != KEY_LENGTH || request.body().length > 0 ||
             request.headers().getAll("Origin").size() > 1) {
-            return HttpErrors.answer(RequestCode.BAD_UPGRADE.error("The upgrade to a WebSocket is not well-formed."));
+            return HttpErrors.response(RequestCode.BAD_UPGRADE.error("The upgrade to a WebSocket is not well-formed."));
         }
         if (origins.isForeign(request)) {
-            return HttpErrors.answer(AccessCode.FOREIGN_ORIGIN.error("Pages of this origin may not connect."));
+            return HttpErrors.response(AccessCode.FOREIGN_ORIGIN.error("Pages of this origin may not connect."));
         }
         try {
             isInMicroseconds(request);
             return null;
         } catch (final RequestError refusal) {
-            return HttpErrors.answer(refusal);
+            return HttpErrors.response(refusal);
         }
     }
 

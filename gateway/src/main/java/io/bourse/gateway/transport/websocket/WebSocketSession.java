@@ -277,13 +277,13 @@ public final class WebSocketSession {
         }, WebSocketLimits.PRINCIPAL_CHECK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Answers a command. Answers are not conflated. */
-    public void reply(final Map<String, Object> answer) {
+    /** Responds to a command. Responses are not conflated. */
+    public void reply(final Map<String, Object> response) {
         if (channel.isActive() && channel.bytesBeforeWritable() > WebSocketLimits.PENDING_BYTES_MAX) {
             disconnectSlow("it does not read its responses");
         }
         if (!isClosing) {
-            write(Unpooled.copiedBuffer(Json.text(answer), StandardCharsets.UTF_8), isInMicroseconds);
+            write(Unpooled.copiedBuffer(Json.text(response), StandardCharsets.UTF_8), isInMicroseconds);
             channel.flush();
         }
     }

@@ -61,8 +61,8 @@ class AuthorisationTest {
                     for (final String values : ids) {
                         for (final String name : endpoints.keySet()) {
                             if (isAsked(caller, endpoints.get(name))) {
-                                final Answer answer = send(name.contains("/fapi/") ? client.at(second) : client, name, values);
-                                check(caller, name, endpoints.get(name), answer.status(), answer.json());
+                                final Answer response = send(name.contains("/fapi/") ? client.at(second) : client, name, values);
+                                check(caller, name, endpoints.get(name), response.status(), response.json());
                             }
                         }
                         for (final Map.Entry<String, String> message : CompatibleApi.MESSAGES.entrySet()) {

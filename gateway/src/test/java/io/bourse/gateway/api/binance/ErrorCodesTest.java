@@ -1,6 +1,6 @@
 package io.bourse.gateway.api.binance;
 
-import io.bourse.gateway.transport.http.HttpAnswer;
+import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestErrors;
 import org.junit.jupiter.api.Test;
@@ -17,10 +17,10 @@ final class ErrorCodesTest {
     @Test
     void shouldReportAnUnknownOutcomeInTheWordsThatHummingbotLooksFor() {
         for (final Product product : Product.values()) {
-            final HttpAnswer answer = ErrorCodes.answer(RequestErrors.of(new TimeoutException()), false, product);
-            final JsonNode body = Json.tree(new String(answer.body(), StandardCharsets.UTF_8));
+            final HttpResponse response = ErrorCodes.response(RequestErrors.of(new TimeoutException()), false, product);
+            final JsonNode body = Json.tree(new String(response.body(), StandardCharsets.UTF_8));
 
-            assertEquals(List.of(503, -1007), List.of(answer.status(), body.get("code").asInt()));
+            assertEquals(List.of(503, -1007), List.of(response.status(), body.get("code").asInt()));
             assertTrue(body.get("msg").asString().contains("Unknown error, please check your request or try again later."));
         }
     }

@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
  * Coverage-guided fuzzing of what reads FIX. The messages of a stream must not depend on TCP segments, and the readers of
- * logons and orders may throw only what the session answers with a reject.
+ * logons and orders may throw only what the session turns into a reject.
  */
 @Tag("fuzzing")
 public final class FixFuzzTest {

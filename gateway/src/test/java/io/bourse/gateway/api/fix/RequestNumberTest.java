@@ -27,7 +27,7 @@ class RequestNumberTest {
         long previous = RequestNumber.of(5, 76, RequestNumber.MARK);
         for (int later = partCount - 1; later >= 0; later--) {
             final long number = RequestNumber.part(RequestNumber.of(5, 77, type.charAt(0)), later);
-            assertEquals(type, Answers.refusal(number, 5, "", Reports.NOT_SENT).getString(RefMsgType.FIELD));
+            assertEquals(type, Responses.refusal(number, 5, "", Reports.NOT_SENT).getString(RefMsgType.FIELD));
             assertEquals(later == 0 ? 78 : 77, RequestNumber.nextMsgSeqNum(number));
             assertTrue(previous < number && number < RequestNumber.of(5, 77, RequestNumber.MARK));
             previous = number;

@@ -34,7 +34,7 @@ class StandardFieldsTest {
 
     static Stream<String> requestTypes() {
         return Pattern.compile("msgtype=\"(\\w+)\"").matcher(new String(Dictionary.xml(), StandardCharsets.UTF_8)).results()
-            .map(match -> match.group(1)).filter(type -> RequestNumber.isNumbered(type) || Queries.isQuery(Answers.of(type)));
+            .map(match -> match.group(1)).filter(type -> RequestNumber.isNumbered(type) || Queries.isQuery(Responses.of(type)));
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class StandardFieldsTest {
     }
 
     private static boolean isAccepted(final String type, final List<Integer> path) {
-        final Message request = Answers.of(type);
+        final Message request = Responses.of(type);
         FieldMap fields = request;
         for (int i = 1; i < path.size(); i++) {
             final Group entry = new Group(path.get(i - 1), path.get(i));

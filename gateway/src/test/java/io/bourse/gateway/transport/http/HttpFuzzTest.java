@@ -110,7 +110,7 @@ public final class HttpFuzzTest {
         final List<String> requests = new ArrayList<>();
         final Router router = new Router(List.of(), Map.of(), null, ORIGINS, request -> {
             requests.add(request.method() + ' ' + request.target() + Arrays.toString(request.body()));
-            return API.answer(request);
+            return API.respond(request);
         }, WORKERS, RateLimits.none());
         final EmbeddedChannel channel = new EmbeddedChannel();
         final StreamHub hub = new StreamHub(channel.eventLoop());

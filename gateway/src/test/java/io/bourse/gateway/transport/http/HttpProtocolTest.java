@@ -38,8 +38,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @ExtendWith(LeakWatch.class)
 class HttpProtocolTest {
     private static final String HOST = "Host: localhost\r\n";
-    private static final Queue<CompletableFuture<HttpAnswer>> SLOW = new ConcurrentLinkedQueue<>();
-    private static final Semaphore LARGE_ANSWERS = new Semaphore(0);
+    private static final Queue<CompletableFuture<HttpResponse>> SLOW = new ConcurrentLinkedQueue<>();
+    private static final Semaphore LARGE_RESPONSES = new Semaphore(0);
 
     private static EventLoops loops;
     private static HttpServer server;
@@ -58,19 +58,19 @@ class HttpProtocolTest {
 
     private static HttpServer start(final RequestDeadlines.Timing timing, final int connectionsPerAddressMax) {
         final List<Route> routes = List.of(
-            Route.get("/ping", Access.PUBLIC, call -> HttpAnswer.ok(Json.object("n", call.parameters().text("n"))),
+            Route.get("/ping", Access.PUBLIC, call -> HttpResponse.ok(Json.object("n", call.parameters().text("n"))),
                 Field.text("n")),
-            Route.post("/echo", Access.PUBLIC, call -> HttpAnswer.ok(Json.object(
+            Route.post("/echo", Access.PUBLIC, call -> HttpResponse.ok(Json.object(
                 "text", call.parameters().text("text"), "decimal", call.parameters().text("decimal"))),
                 Field.text("text"), Field.decimal("decimal"), Field.flag("flag")),
             Route.get("/slow", Access.PUBLIC, call -> {
-                final CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
-                SLOW.add(answer);
-                return answer.join();
+                final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+                SLOW.add(response);
+                return response.join();
             }),
             Route.get("/large", Access.PUBLIC, call -> {
-                LARGE_ANSWERS.release();
-                return HttpAnswer.jsonText("1".repeat(256 * 1024));
+                LARGE_RESPONSES.release();
+                return HttpResponse.jsonText("1".repeat(256 * 1024));
             }),
             Route.get("/broken", Access.PUBLIC, call -> {
                 throw new IllegalStateException("secret detail");
@@ -185,7 +185,7 @@ class HttpProtocolTest {
         SLOW.clear();
         try (RawClient client = new RawClient(server.port())) {
             client.send("GET /slow HTTP/1.1\r\n" + HOST + "\r\nGET /ping?n=2 HTTP/1.1\r\n" + HOST + "\r\n");
-            awaitSlow().complete(HttpAnswer.ok(Json.object("n", "1")));
+            awaitSlow().complete(HttpResponse.ok(Json.object("n", "1")));
             assertEquals("{\"n\":\"1\"}", client.response().body());
             assertEquals("{\"n\":\"2\"}", client.response().body());
         }
@@ -198,7 +198,7 @@ class HttpProtocolTest {
             client.send(("GET /slow HTTP/1.1\r\n" + HOST + "\r\n").repeat(100));
             awaitSlow();
             try (RawClient other = new RawClient(server.port())) {
-                // When the event loop answers this request, it has handled all earlier input that it accepted.
+                // When the event loop responds to this request, it has handled all earlier input that it accepted.
                 assertEquals(200, other.send("GET /ping HTTP/1.1\r\n" + HOST + "\r\n").response().status());
             }
             assertTrue(SLOW.size() < HttpLimits.PIPELINED_REQUESTS_MAX, "started: " + SLOW.size());
@@ -209,14 +209,14 @@ class HttpProtocolTest {
     void shouldMakeNoAnswersForAClientThatDoesNotRead() throws Exception {
         try (RawClient client = new RawClient(server.port())) {
             client.send(("GET /large HTTP/1.1\r\n" + HOST + "\r\n").repeat(200));
-            assertFalse(LARGE_ANSWERS.tryAcquire(150, 2, TimeUnit.SECONDS));
+            assertFalse(LARGE_RESPONSES.tryAcquire(150, 2, TimeUnit.SECONDS));
             for (int i = 0; i < 200; i++) {
                 assertEquals(200, client.response().status());
             }
         }
     }
 
-    private static CompletableFuture<HttpAnswer> awaitSlow() {
+    private static CompletableFuture<HttpResponse> awaitSlow() {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (SLOW.isEmpty()) {
             assertTrue(System.nanoTime() < deadlineNs, "the request did not arrive");
@@ -423,7 +423,7 @@ class HttpProtocolTest {
         }
 
         @Override
-        public HttpAnswer refusal(final RawRequest request) {
+        public HttpResponse refusal(final RawRequest request) {
             return null;
         }
 

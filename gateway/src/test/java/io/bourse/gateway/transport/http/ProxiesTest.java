@@ -25,7 +25,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -34,7 +34,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import static io.bourse.gateway.testing.Certificates.certificate;
@@ -144,7 +143,7 @@ class ProxiesTest {
     private HttpServer start(final Proxies proxies, final SslContext tls) {
         final Origins origins = new Origins(Set.of(), false);
         final List<Route> routes = List.of(Route.get("/who", Access.PUBLIC, call ->
-            HttpAnswer.ok(Json.object("address", call.request().remoteAddress()))));
+            HttpResponse.ok(Json.object("address", call.request().remoteAddress()))));
         return HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new Router(routes, Map.of(), null, origins, request -> null, new Workers(), RateLimits.none()), origins,
             new HttpProtocolTest.NoUpgrade(), 1, proxies, tls);
@@ -155,11 +154,11 @@ class ProxiesTest {
             final HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + server.port() + "/who"))
                 .header("X-Forwarded-For", "198.51.100.7").build();
             // The per-address connection limit does not apply to the proxy.
-            final List<CompletableFuture<HttpResponse<String>>> answers = List.of(
-                client.sendAsync(request, HttpResponse.BodyHandlers.ofString()),
-                client.sendAsync(request, HttpResponse.BodyHandlers.ofString()));
-            for (final CompletableFuture<HttpResponse<String>> answer : answers) {
-                assertEquals("{\"address\":\"198.51.100.7\"}", answer.get(10, TimeUnit.SECONDS).body());
+            final var responses = List.of(
+                client.sendAsync(request, BodyHandlers.ofString()),
+                client.sendAsync(request, BodyHandlers.ofString()));
+            for (final var response : responses) {
+                assertEquals("{\"address\":\"198.51.100.7\"}", response.get(10, TimeUnit.SECONDS).body());
             }
         }
     }

@@ -65,7 +65,7 @@ class SmugglingTest {
         final Origins origins = new Origins(Set.of(), false);
         final Router router = new Router(List.of(), Map.of(), null, origins, request -> {
             executed.add(request);
-            return CompletableFuture.completedFuture(HttpAnswer.jsonText(request.target()));
+            return CompletableFuture.completedFuture(HttpResponse.jsonText(request.target()));
         }, null, RateLimits.none());
         final EventLoops loops = EventLoops.create(1, "test-http");
         try (HttpServer server = HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), router,

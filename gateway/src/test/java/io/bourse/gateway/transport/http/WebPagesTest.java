@@ -69,20 +69,20 @@ class WebPagesTest {
     @Test
     void shouldSendFilesPackedToThoseWhoTakeIt() throws IOException {
         final WebFile file = WebPages.load(Identity.SIGNED, new Brand()).get(script(Identity.SIGNED));
-        final HttpAnswer plain = file.answer(request());
-        final HttpAnswer packed = file.answer(request("Accept-Encoding", "br, gzip;q=0.8"));
+        final HttpResponse plain = file.respond(request());
+        final HttpResponse packed = file.respond(request("Accept-Encoding", "br, gzip;q=0.8"));
         assertNull(plain.headers().get("Content-Encoding"));
         assertEquals("gzip", packed.headers().get("Content-Encoding"));
         assertTrue(packed.body().length < plain.body().length / 2);
         assertArrayEquals(plain.body(), new GZIPInputStream(new ByteArrayInputStream(packed.body())).readAllBytes());
-        assertNull(file.answer(request("Accept-Encoding", "gzip;q=0, br")).headers().get("Content-Encoding"));
+        assertNull(file.respond(request("Accept-Encoding", "gzip;q=0, br")).headers().get("Content-Encoding"));
     }
 
     @Test
     void shouldLetBrowsersKeepAllButTheIndex() {
         final Map<String, WebFile> pages = WebPages.load(Identity.DEMO, new Brand());
-        assertEquals("no-cache", pages.get("/").answer(request()).headers().get("Cache-Control"));
-        assertTrue(pages.get(script(Identity.DEMO)).answer(request()).headers().get("Cache-Control").contains("immutable"));
+        assertEquals("no-cache", pages.get("/").respond(request()).headers().get("Cache-Control"));
+        assertTrue(pages.get(script(Identity.DEMO)).respond(request()).headers().get("Cache-Control").contains("immutable"));
         assertEquals(script(Identity.DEMO), script(Identity.SIGNED), "the same contents are at the same path");
     }
 
@@ -95,7 +95,7 @@ class WebPagesTest {
     @Test
     void shouldAllowNoInlineCode() {
         final String policy =
-            WebPages.load(Identity.DEMO, new Brand()).get("/").answer(request()).headers().get("Content-Security-Policy");
+            WebPages.load(Identity.DEMO, new Brand()).get("/").respond(request()).headers().get("Content-Security-Policy");
         assertTrue(policy.startsWith("default-src 'none'"), policy);
         assertFalse(policy.contains("unsafe"), policy);
     }
@@ -131,7 +131,7 @@ class WebPagesTest {
     }
 
     private static String text(final Identity identity) {
-        return new String(WebPages.load(identity, new Brand()).get("/").answer(request()).body(), StandardCharsets.UTF_8);
+        return new String(WebPages.load(identity, new Brand()).get("/").respond(request()).body(), StandardCharsets.UTF_8);
     }
 
     private static RawRequest request(final String... headers) {

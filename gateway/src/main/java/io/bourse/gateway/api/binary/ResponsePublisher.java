@@ -43,9 +43,9 @@ import java.util.Map;
  * The output of one connection: encodes the messages that the gateway itself creates, and collects all frames in batches. Runs on
  * the event loop of the connection.
  */
-final class AnswerPublisher implements Subscriptions.Output {
+final class ResponsePublisher implements Subscriptions.Output {
     private static final int BATCH_LENGTH = 4 * 1024;
-    /** Unsent bytes at which a client counts as too slow. Only answers get there: reports and market data wait for room. */
+    /** Unsent bytes at which a client counts as too slow. Only responses get there: reports and market data wait for room. */
     private static final int BACKLOG_MAX = 1024 * 1024;
 
     private final Frame frame = new Frame();
@@ -71,7 +71,7 @@ final class AnswerPublisher implements Subscriptions.Output {
     /** A client of an earlier version may fail on a message that it does not know and has not asked for. */
     private boolean takesNotices;
 
-    AnswerPublisher(final ChannelHandlerContext context) {
+    ResponsePublisher(final ChannelHandlerContext context) {
         this.context = context;
     }
 

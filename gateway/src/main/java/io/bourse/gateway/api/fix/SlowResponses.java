@@ -9,31 +9,31 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Answers that may need PostgreSQL. They are looked up one at a time and sent when they are ready, so that neither reports nor
+ * Responses that may need PostgreSQL. They are looked up one at a time and sent when they are ready, so that neither reports nor
  * later requests wait for them.
  */
-final class SlowAnswers {
-    /** At this number of waiting answers no more requests are read. */
+final class SlowResponses {
+    /** At this number of waiting responses no more requests are read. */
     private static final int WAITING_MAX = 1_000;
 
-    private record Answer(Supplier<CompletableFuture<Message>> lookup, Consumer<Message> sender, long report) {
+    private record Response(Supplier<CompletableFuture<Message>> lookup, Consumer<Message> sender, long report) {
     }
 
-    private final Deque<Answer> waiting = new ArrayDeque<>();
+    private final Deque<Response> waiting = new ArrayDeque<>();
     private final FixSession session;
 
-    SlowAnswers(final FixSession session) {
+    SlowResponses(final FixSession session) {
         this.session = session;
     }
 
     /**
-     * Adds an answer.
+     * Adds a response.
      *
      * @param lookup nothing is sent if its result is null or a failure
-     * @param report that the answer stands for; 0 for none
+     * @param report that the response stands for; 0 for none
      */
     void add(final Supplier<CompletableFuture<Message>> lookup, final Consumer<Message> sender, final long report) {
-        waiting.add(new Answer(lookup, sender, report));
+        waiting.add(new Response(lookup, sender, report));
         if (waiting.size() == 1) {
             lookUp();
         }
@@ -51,16 +51,16 @@ final class SlowAnswers {
         return waiting.size() < WAITING_MAX;
     }
 
-    /** The first report whose answer has not been sent; {@link Long#MAX_VALUE} for none. */
+    /** The first report whose response has not been sent; {@link Long#MAX_VALUE} for none. */
     long firstReport() {
-        return waiting.stream().mapToLong(Answer::report).filter(report -> report != 0).min().orElse(Long.MAX_VALUE);
+        return waiting.stream().mapToLong(Response::report).filter(report -> report != 0).min().orElse(Long.MAX_VALUE);
     }
 
     private void lookUp() {
         session.whenComplete(waiting.element().lookup.get(), (message, failure) -> {
-            final Answer answer = waiting.remove();
+            final Response response = waiting.remove();
             if (message != null) {
-                answer.sender.accept(message);
+                response.sender.accept(message);
             }
             if (!waiting.isEmpty()) {
                 lookUp();

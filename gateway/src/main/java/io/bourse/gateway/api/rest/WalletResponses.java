@@ -7,9 +7,9 @@ import io.bourse.gateway.transport.request.OrNull;
 
 import java.util.OptionalLong;
 
-/** Networks, deposits and payouts in answers and on the private stream. */
-public final class WalletAnswers {
-    private WalletAnswers() {
+/** Networks, deposits and payouts in responses and on the private stream. */
+public final class WalletResponses {
+    private WalletResponses() {
     }
 
     public record Network(

@@ -19,19 +19,19 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** What a command has done to an order. */
-final class OrderAnswers {
-    private OrderAnswers() {
+final class OrderResponses {
+    private OrderResponses() {
     }
 
-    /** The answer for a new order of a batch. */
+    /** The response for a new order of a batch. */
     sealed interface OfEntry permits Entered, Refused {
     }
 
-    /** The answer for an amend of a batch. */
+    /** The response for an amend of a batch. */
     sealed interface OfAmend permits Amended, Refused {
     }
 
-    /** The answer for a cancel of a batch. */
+    /** The response for a cancel of a batch. */
     sealed interface OfCancel permits Cancelled, Refused {
     }
 

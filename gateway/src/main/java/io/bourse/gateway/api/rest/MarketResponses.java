@@ -9,9 +9,9 @@ import tools.jackson.databind.annotation.JsonNaming;
 
 import java.util.concurrent.TimeUnit;
 
-/** The answers of {@link MarketResource}. Some values have several names, by which released clients read them. */
-final class MarketAnswers {
-    private MarketAnswers() {
+/** The responses of {@link MarketResource}. Some values have several names, by which released clients read them. */
+final class MarketResponses {
+    private MarketResponses() {
     }
 
     /** Each level is a price and a quantity. */

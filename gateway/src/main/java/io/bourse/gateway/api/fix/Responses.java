@@ -63,7 +63,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 
 /** Creates the messages that clients receive about their orders and requests. */
-final class Answers {
+final class Responses {
     static final RequestError LATE = AccessCode.BAD_TIMESTAMP.error("SendingTime accuracy problem");
     /** The order of a request with PossResend may have ended, which only PostgreSQL knows. It must not be called rejected. */
     static final RequestError MAYBE_ENTERED =
@@ -71,14 +71,14 @@ final class Answers {
             "This message was not executed. Whether an earlier one was is not known: ask for the status.");
 
     static final RequestError READ_ONLY = AccessCode.SCOPE_MISSING.error("The API key does not have the scope TRADE.");
-    /** OrderID of answers without an order. */
+    /** OrderID of responses without an order. */
     static final String NO_ORDER = "NONE";
 
     /** Values of QuoteStatus. */
     private static final int CANCELED_FOR_SYMBOL = 1;
     private static final int CANCELED_ALL = 4;
 
-    private Answers() {
+    private Responses() {
     }
 
     /** MsgType. */
@@ -158,7 +158,7 @@ final class Answers {
             return late(request);
         }
         if (Queries.TYPES.contains(type)) {
-            return QueryAnswers.refusal(request, reason);
+            return QueryResponses.refusal(request, reason);
         }
         // An ExecutionReport would say that the order was rejected.
         final boolean mayHaveBeenAccepted = reason == MAYBE_ENTERED || reason.code() == TradingCode.ORDER_ARCHIVED;
@@ -169,39 +169,39 @@ final class Answers {
         if (request.getGroupCount(NoOrders.FIELD) > 0) {
             return listReject(request, reason);
         }
-        final Message answer = switch (type) {
+        final Message response = switch (type) {
             case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> cancelReject(request, type, reason);
             case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancelReject(request, reason);
             case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL ->
-                quoteAnswer(request, reason.code() == TradingCode.UNKNOWN_ORDER ? QuoteStatus.QUOTE_NOT_FOUND :
+                quoteResponse(request, reason.code() == TradingCode.UNKNOWN_ORDER ? QuoteStatus.QUOTE_NOT_FOUND :
                     QuoteStatus.REJECTED);
             default -> request.isSetField(ListID.FIELD) ? businessReject(request, reason) : rejected(request, execId, reason);
         };
-        copy(request, answer, ClOrdID.FIELD);
-        answer.setString(Text.FIELD, text(reason));
-        return References.echo(request, answer);
+        copy(request, response, ClOrdID.FIELD);
+        response.setString(Text.FIELD, text(reason));
+        return References.echo(request, response);
     }
 
     /** The reject of a cancel or replace of an order, in its present state. */
     static Message refusal(final Message request, final RequestError reason, final FixOrder order) {
-        final Message answer = refusal(request, "", reason);
-        answer.setString(OrderID.FIELD, Long.toString(order.orderId));
-        answer.setChar(OrdStatus.FIELD, order.status());
-        order.references.with(request).addTo(answer);
+        final Message response = refusal(request, "", reason);
+        response.setString(OrderID.FIELD, Long.toString(order.orderId));
+        response.setChar(OrdStatus.FIELD, order.status());
+        order.references.with(request).addTo(response);
         if (order.hasEnded()) {
-            answer.setInt(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
+            response.setInt(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
         }
-        return answer;
+        return response;
     }
 
     private static Message late(final Message request) {
-        final Message answer = of(MsgType.REJECT);
-        answer.setString(RefSeqNum.FIELD, request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow());
-        answer.setString(RefMsgType.FIELD, type(request));
-        answer.setInt(RefTagID.FIELD, SendingTime.FIELD);
-        answer.setInt(SessionRejectReason.FIELD, SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM);
-        answer.setString(Text.FIELD, LATE.getMessage());
-        return answer;
+        final Message response = of(MsgType.REJECT);
+        response.setString(RefSeqNum.FIELD, request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow());
+        response.setString(RefMsgType.FIELD, type(request));
+        response.setInt(RefTagID.FIELD, SendingTime.FIELD);
+        response.setInt(SessionRejectReason.FIELD, SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM);
+        response.setString(Text.FIELD, LATE.getMessage());
+        return response;
     }
 
     /**
@@ -209,41 +209,41 @@ final class Answers {
      * if the client has restarted its sequence numbers since, because that would name another message.
      */
     static Message refusal(final long number, final int numbering, final String clientOrderId, final RequestError reason) {
-        final Message answer = refusal(
+        final Message response = refusal(
             Integer.toString(RequestNumber.msgSeqNum(number)), RequestNumber.msgType(number), clientOrderId, reason);
         if (RequestNumber.numbering(number) != numbering) {
-            answer.removeField(RefSeqNum.FIELD);
+            response.removeField(RefSeqNum.FIELD);
         }
-        return answer;
+        return response;
     }
 
     /** A BusinessMessageReject. {@code clientOrderId} is the id of the request; empty for none. */
     static Message refusal(final String msgSeqNum, final String type, final String clientOrderId, final RequestError reason) {
-        final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
-        answer.setString(RefSeqNum.FIELD, msgSeqNum);
-        answer.setString(RefMsgType.FIELD, type);
+        final Message response = of(MsgType.BUSINESS_MESSAGE_REJECT);
+        response.setString(RefSeqNum.FIELD, msgSeqNum);
+        response.setString(RefMsgType.FIELD, type);
         if (!clientOrderId.isEmpty()) {
-            answer.setString(BusinessRejectRefID.FIELD, clientOrderId);
+            response.setString(BusinessRejectRefID.FIELD, clientOrderId);
         }
-        answer.setInt(BusinessRejectReason.FIELD, BusinessRejectReason.OTHER);
-        answer.setString(Text.FIELD, text(reason));
-        return answer;
+        response.setInt(BusinessRejectReason.FIELD, BusinessRejectReason.OTHER);
+        response.setString(Text.FIELD, text(reason));
+        return response;
     }
 
     /** An OrderMassCancelReport of success. */
     static Message massCancelled(final Message request, final int count) {
-        final Message answer = of(MsgType.ORDER_MASS_CANCEL_REPORT);
-        copy(request, answer, ClOrdID.FIELD);
-        answer.setString(OrderID.FIELD, NO_ORDER);
-        copy(request, answer, MassCancelRequestType.FIELD);
-        answer.setString(MassCancelResponse.FIELD, request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
-        answer.setInt(TotalAffectedOrders.FIELD, count);
-        return References.echo(request, answer);
+        final Message response = of(MsgType.ORDER_MASS_CANCEL_REPORT);
+        copy(request, response, ClOrdID.FIELD);
+        response.setString(OrderID.FIELD, NO_ORDER);
+        copy(request, response, MassCancelRequestType.FIELD);
+        response.setString(MassCancelResponse.FIELD, request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
+        response.setInt(TotalAffectedOrders.FIELD, count);
+        return References.echo(request, response);
     }
 
-    /** A ListStatus. {@code isAck}: it answers the NewOrderList. */
+    /** A ListStatus. {@code isAck}: it responds to the NewOrderList. */
     static Message status(final FixList list, final boolean isAck) {
-        final Message answer = listStatus(list.listId(), list.orders().size(),
+        final Message response = listStatus(list.listId(), list.orders().size(),
             isAck ? ListStatusType.ACK : list.hasEnded() ? ListStatusType.ALL_DONE : ListStatusType.RESPONSE,
             list.hasEnded() ? ListOrderStatus.ALL_DONE : ListOrderStatus.EXECUTING);
         for (final FixOrder order : list.orders()) {
@@ -252,21 +252,21 @@ final class Answers {
             entry.setString(order.hasEnded() ? CxlQty.FIELD : LeavesQty.FIELD,
                 order.instrument.quantityText(order.state.remainingLots()));
             entry.setString(AvgPx.FIELD, order.averagePrice());
-            answer.addGroup(entry);
+            response.addGroup(entry);
         }
-        return answer;
+        return response;
     }
 
     /** A MassQuoteAcknowledgement. */
-    static Message quoteAnswer(final Message request, final int status) {
-        final Message answer = of(MsgType.MASS_QUOTE_ACK);
-        copy(request, answer, QuoteID.FIELD);
-        answer.setInt(QuoteStatus.FIELD, status);
-        return References.echo(request, answer);
+    static Message quoteResponse(final Message request, final int status) {
+        final Message response = of(MsgType.MASS_QUOTE_ACK);
+        copy(request, response, QuoteID.FIELD);
+        response.setInt(QuoteStatus.FIELD, status);
+        return References.echo(request, response);
     }
 
     static Message quotesCancelled(final Message request) {
-        return quoteAnswer(request, RequestFields.cancelsAllQuotes(request) ? CANCELED_ALL : CANCELED_FOR_SYMBOL);
+        return quoteResponse(request, RequestFields.cancelsAllQuotes(request) ? CANCELED_ALL : CANCELED_FOR_SYMBOL);
     }
 
     /** An ExecutionReport about a rejected side of a quote. {@code quoteId} is null if it is not known. */
@@ -284,23 +284,23 @@ final class Answers {
 
     private static Message listReject(final Message request, final RequestError reason) {
         final List<Group> orders = request.getGroups(NoOrders.FIELD);
-        final Message answer = listStatus(
+        final Message response = listStatus(
             request.getOptionalString(ListID.FIELD).orElseThrow(), orders.size(), ListStatusType.ACK, ListOrderStatus.REJECT);
-        answer.setString(ListStatusText.FIELD, text(reason));
+        response.setString(ListStatusText.FIELD, text(reason));
         orders.forEach(order ->
-            answer.addGroup(listEntry(order.getOptionalString(ClOrdID.FIELD).orElse(NO_ORDER), OrdStatus.REJECTED)));
-        return answer;
+            response.addGroup(listEntry(order.getOptionalString(ClOrdID.FIELD).orElse(NO_ORDER), OrdStatus.REJECTED)));
+        return response;
     }
 
     private static Message listStatus(final String listId, final int orderCount, final int type, final int status) {
-        final Message answer = of(MsgType.LIST_STATUS);
-        answer.setString(ListID.FIELD, listId);
-        answer.setInt(ListStatusType.FIELD, type);
-        answer.setInt(ListOrderStatus.FIELD, status);
-        answer.setInt(NoRpts.FIELD, 1);
-        answer.setInt(RptSeq.FIELD, 1);
-        answer.setInt(TotNoOrders.FIELD, orderCount);
-        return answer;
+        final Message response = of(MsgType.LIST_STATUS);
+        response.setString(ListID.FIELD, listId);
+        response.setInt(ListStatusType.FIELD, type);
+        response.setInt(ListOrderStatus.FIELD, status);
+        response.setInt(NoRpts.FIELD, 1);
+        response.setInt(RptSeq.FIELD, 1);
+        response.setInt(TotNoOrders.FIELD, orderCount);
+        return response;
     }
 
     /** An order of a ListStatus whose quantities are 0. */
@@ -317,53 +317,53 @@ final class Answers {
 
     /** The reject of a request that names a list but no orders. A ListStatus must have orders. */
     private static Message businessReject(final Message request, final RequestError reason) {
-        final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
-        answer.setString(RefMsgType.FIELD, type(request));
-        answer.setString(BusinessRejectRefID.FIELD, request.getOptionalString(ListID.FIELD).orElseThrow());
-        answer.setInt(BusinessRejectReason.FIELD,
+        final Message response = of(MsgType.BUSINESS_MESSAGE_REJECT);
+        response.setString(RefMsgType.FIELD, type(request));
+        response.setString(BusinessRejectRefID.FIELD, request.getOptionalString(ListID.FIELD).orElseThrow());
+        response.setInt(BusinessRejectReason.FIELD,
             reason.code() == TradingCode.UNKNOWN_ORDER ? BusinessRejectReason.UNKNOWN_ID : BusinessRejectReason.OTHER);
-        return answer;
+        return response;
     }
 
     private static Message rejected(final Message request, final String execId, final RequestError reason) {
-        final Message answer = of(MsgType.EXECUTION_REPORT);
+        final Message response = of(MsgType.EXECUTION_REPORT);
         final boolean isStatus = MsgType.ORDER_STATUS_REQUEST.equals(type(request));
-        answer.setString(OrderID.FIELD, NO_ORDER);
-        answer.setString(ExecID.FIELD, execId);
-        answer.setChar(ExecType.FIELD, isStatus ? ExecType.ORDER_STATUS : ExecType.REJECTED);
-        answer.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
-        answer.setInt(OrdRejReason.FIELD, reason.code().wireCodes().fixReason().value());
-        copy(request, answer, Symbol.FIELD);
-        copy(request, answer, Side.FIELD);
-        copy(request, answer, OrderQty.FIELD);
-        copy(request, answer, OrdStatusReqID.FIELD);
-        answer.setInt(LeavesQty.FIELD, 0);
-        answer.setInt(CumQty.FIELD, 0);
-        answer.setInt(AvgPx.FIELD, 0);
-        return answer;
+        response.setString(OrderID.FIELD, NO_ORDER);
+        response.setString(ExecID.FIELD, execId);
+        response.setChar(ExecType.FIELD, isStatus ? ExecType.ORDER_STATUS : ExecType.REJECTED);
+        response.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
+        response.setInt(OrdRejReason.FIELD, reason.code().wireCodes().fixReason().value());
+        copy(request, response, Symbol.FIELD);
+        copy(request, response, Side.FIELD);
+        copy(request, response, OrderQty.FIELD);
+        copy(request, response, OrdStatusReqID.FIELD);
+        response.setInt(LeavesQty.FIELD, 0);
+        response.setInt(CumQty.FIELD, 0);
+        response.setInt(AvgPx.FIELD, 0);
+        return response;
     }
 
     private static Message cancelReject(final Message request, final String type, final RequestError reason) {
-        final Message answer = of(MsgType.ORDER_CANCEL_REJECT);
-        answer.setString(OrderID.FIELD, request.getOptionalString(OrderID.FIELD).orElse(NO_ORDER));
-        copy(request, answer, OrigClOrdID.FIELD);
+        final Message response = of(MsgType.ORDER_CANCEL_REJECT);
+        response.setString(OrderID.FIELD, request.getOptionalString(OrderID.FIELD).orElse(NO_ORDER));
+        copy(request, response, OrigClOrdID.FIELD);
         // FIX prescribes this status for an unknown order.
-        answer.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
-        answer.setChar(CxlRejResponseTo.FIELD, MsgType.ORDER_CANCEL_REQUEST.equals(type)
+        response.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
+        response.setChar(CxlRejResponseTo.FIELD, MsgType.ORDER_CANCEL_REQUEST.equals(type)
             ? CxlRejResponseTo.ORDER_CANCEL_REQUEST : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST);
-        answer.setInt(CxlRejReason.FIELD,
+        response.setInt(CxlRejReason.FIELD,
             reason.code() == TradingCode.UNKNOWN_ORDER ? CxlRejReason.UNKNOWN_ORDER : CxlRejReason.OTHER);
-        return answer;
+        return response;
     }
 
     private static Message massCancelReject(final Message request, final RequestError reason) {
-        final Message answer = of(MsgType.ORDER_MASS_CANCEL_REPORT);
-        answer.setString(OrderID.FIELD, NO_ORDER);
-        copy(request, answer, MassCancelRequestType.FIELD);
-        answer.setChar(MassCancelResponse.FIELD, MassCancelResponse.CANCEL_REQUEST_REJECTED_SEE_MASSCANCELREJECTREASON);
+        final Message response = of(MsgType.ORDER_MASS_CANCEL_REPORT);
+        response.setString(OrderID.FIELD, NO_ORDER);
+        copy(request, response, MassCancelRequestType.FIELD);
+        response.setChar(MassCancelResponse.FIELD, MassCancelResponse.CANCEL_REQUEST_REJECTED_SEE_MASSCANCELREJECTREASON);
         // The field has a single character in FIX 4.4, so "other" (99) is not possible.
-        answer.setChar(MassCancelRejectReason.FIELD, reason.code() == TradingCode.UNKNOWN_SYMBOL ? '1' : '0');
-        return answer;
+        response.setChar(MassCancelRejectReason.FIELD, reason.code() == TradingCode.UNKNOWN_SYMBOL ? '1' : '0');
+        return response;
     }
 
     static void copy(final Message from, final Message to, final int tag) {

@@ -14,23 +14,23 @@ import java.util.Map;
  * @param body        not copied, so it must not be changed afterwards
  * @param headers     in addition to those of every response
  */
-public record HttpAnswer(int status, String contentType, byte[] body, Map<String, String> headers) {
+public record HttpResponse(int status, String contentType, byte[] body, Map<String, String> headers) {
     private static final String JSON = "application/json";
     private static final Map<String, String> NO_STORE = Map.of("Cache-Control", "no-store");
 
     /** A response with status 200 and a value that {@link Json} writes. */
-    public static HttpAnswer ok(final Object value) {
+    public static HttpResponse ok(final Object value) {
         return json(200, value);
     }
 
     /** A response with a value that {@link Json} writes. */
-    public static HttpAnswer json(final int status, final Object value) {
-        return new HttpAnswer(status, JSON, Json.bytes(value), NO_STORE);
+    public static HttpResponse json(final int status, final Object value) {
+        return new HttpResponse(status, JSON, Json.bytes(value), NO_STORE);
     }
 
     /** A response with status 200 and this JSON text. */
-    public static HttpAnswer jsonText(final String text) {
-        return new HttpAnswer(200, JSON, text.getBytes(StandardCharsets.UTF_8), NO_STORE);
+    public static HttpResponse jsonText(final String text) {
+        return new HttpResponse(200, JSON, text.getBytes(StandardCharsets.UTF_8), NO_STORE);
     }
 
     /** The JSON body, for use as a part of another response. */
@@ -39,14 +39,14 @@ public record HttpAnswer(int status, String contentType, byte[] body, Map<String
     }
 
     /** Returns a copy with one more header. */
-    public HttpAnswer with(final String name, final String value) {
+    public HttpResponse with(final String name, final String value) {
         final Map<String, String> all = new LinkedHashMap<>(headers);
         all.put(name, value);
         return withHeaders(all);
     }
 
     /** Returns a copy with these headers instead. */
-    HttpAnswer withHeaders(final Map<String, String> newHeaders) {
-        return new HttpAnswer(status, contentType, body, newHeaders);
+    HttpResponse withHeaders(final Map<String, String> newHeaders) {
+        return new HttpResponse(status, contentType, body, newHeaders);
     }
 }

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** The responses about perpetuals that routes and streams share. */
-public final class FuturesAnswers {
-    private FuturesAnswers() {
+public final class FuturesResponses {
+    private FuturesResponses() {
     }
 
     record Prices(

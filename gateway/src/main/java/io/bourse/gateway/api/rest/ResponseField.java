@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a field of answers means.
+ * What a field of responses means.
  *
  * @param type    as explained in {@code openapi.properties}
  * @param unit    empty for none
  * @param example as JSON, but without quotation marks around texts; empty for none
  * @param meaning a sentence without its full stop
  */
-record AnswerField(String type, String unit, String example, String meaning) {
+record ResponseField(String type, String unit, String example, String meaning) {
     private static final String DECIMAL = "^-?[0-9]+([.][0-9]+)?$";
 
     /** Parses a line {@code type | unit | example | meaning}. */
-    static AnswerField parse(final String text) {
+    static ResponseField parse(final String text) {
         final String[] parts = text.split("[|]", -1);
         if (parts.length != 4) {
             throw new IllegalStateException("not of the form type | unit | example | meaning: " + text);
         }
-        return new AnswerField(parts[0].trim(), parts[1].trim(), parts[2].trim(), parts[3].trim());
+        return new ResponseField(parts[0].trim(), parts[1].trim(), parts[2].trim(), parts[3].trim());
     }
 
     String description() {

@@ -58,8 +58,8 @@ import quickfix.field.TransactTime;
 import java.time.LocalDateTime;
 import java.util.List;
 
-/** Creates the messages that answer {@link Queries}. */
-final class QueryAnswers {
+/** Creates the messages that response {@link Queries}. */
+final class QueryResponses {
     /** Values of SecurityTradingStatus. */
     private static final int HALTED = 2;
     private static final int READY = 17;
@@ -68,119 +68,119 @@ final class QueryAnswers {
     private static final int UNKNOWN = 20;
     private static final int PRE_OPEN = 21;
 
-    private QueryAnswers() {
+    private QueryResponses() {
     }
 
     /** The reject of a request, in the message that FIX has for it. */
     static Message refusal(final Message request, final RequestError reason) {
         final boolean isUnknown = reason.code() == TradingCode.UNKNOWN_SYMBOL;
-        final Message answer;
-        switch (Answers.type(request)) {
+        final Message response;
+        switch (Responses.type(request)) {
             case MsgType.MARKET_DATA_REQUEST -> {
-                answer = answer(MsgType.MARKET_DATA_REQUEST_REJECT, request, MDReqID.FIELD);
+                response = response(MsgType.MARKET_DATA_REQUEST_REJECT, request, MDReqID.FIELD);
                 final boolean isOverloaded = reason.code() == RequestCode.TOO_MANY_SUBSCRIPTIONS ||
                     reason.code() instanceof RateCode ||
             reason.code() instanceof ServerCode;
         if (isUnknown || isOverloaded) {
-                    answer.setChar(MDReqRejReason.FIELD,
+                    response.setChar(MDReqRejReason.FIELD,
                         isUnknown ? MDReqRejReason.UNKNOWN_SYMBOL : MDReqRejReason.INSUFFICIENT_BANDWIDTH);
                 }
             }
             case MsgType.TRADE_CAPTURE_REPORT_REQUEST -> {
-                answer = tradesAck(request, TradeRequestStatus.REJECTED);
-                answer.setInt(TradeRequestResult.FIELD,
+                response = tradesAck(request, TradeRequestStatus.REJECTED);
+                response.setInt(TradeRequestResult.FIELD,
                     isUnknown ? TradeRequestResult.INVALID_OR_UNKNOWN_INSTRUMENT : TradeRequestResult.OTHER);
             }
             case final String type when isUnknown && MsgType.SECURITY_STATUS_REQUEST.equals(type) -> {
-                answer = answer(MsgType.SECURITY_STATUS, request, SecurityStatusReqID.FIELD, Symbol.FIELD);
-                answer.setInt(SecurityTradingStatus.FIELD, UNKNOWN);
+                response = response(MsgType.SECURITY_STATUS, request, SecurityStatusReqID.FIELD, Symbol.FIELD);
+                response.setInt(SecurityTradingStatus.FIELD, UNKNOWN);
             }
-            default -> answer = Answers.refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(),
-                Answers.type(request), request.getOptionalString(MassStatusReqID.FIELD)
+            default -> response = Responses.refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(),
+                Responses.type(request), request.getOptionalString(MassStatusReqID.FIELD)
                     .or(() -> request.getOptionalString(SecurityReqID.FIELD))
                     .or(() -> request.getOptionalString(QuoteStatusReqID.FIELD))
                     .or(() -> request.getOptionalString(SecurityStatusReqID.FIELD)).orElse(""), reason);
         }
-        answer.setString(Text.FIELD, Answers.text(reason));
-        return answer;
+        response.setString(Text.FIELD, Responses.text(reason));
+        return response;
     }
 
     /** A message that repeats some fields of its request. */
-    static Message answer(final String type, final Message request, final int... tags) {
-        final Message answer = Answers.of(type);
+    static Message response(final String type, final Message request, final int... tags) {
+        final Message response = Responses.of(type);
         for (final int tag : tags) {
-            Answers.copy(request, answer, tag);
+            Responses.copy(request, response, tag);
         }
-        return answer;
+        return response;
     }
 
     static Message securityStatus(final Message request, final InstrumentState state) {
-        final Message answer = answer(MsgType.SECURITY_STATUS, request, SecurityStatusReqID.FIELD, Symbol.FIELD);
-        answer.setInt(SecurityTradingStatus.FIELD, switch (state) {
+        final Message response = response(MsgType.SECURITY_STATUS, request, SecurityStatusReqID.FIELD, Symbol.FIELD);
+        response.setInt(SecurityTradingStatus.FIELD, switch (state) {
             case TRADING -> READY;
             case HALT, CANCEL_ONLY -> HALTED;
             case PRE_OPEN, AUCTION -> PRE_OPEN;
             case DELISTED -> NOT_TRADED_HERE;
             default -> NOT_AVAILABLE;
         });
-        answer.setString(Text.FIELD, state.name());
-        return answer;
+        response.setString(Text.FIELD, state.name());
+        return response;
     }
 
     /** A fragment of a SecurityList. FIX 4.4 has no field for the step of prices, so that is in the text. */
     static Message securityList(final Message request, final List<Instrument> all, final int from, final int to) {
-        final Message answer = answer(MsgType.SECURITY_LIST, request, SecurityReqID.FIELD);
-        answer.setString(SecurityResponseID.FIELD, request.getOptionalString(SecurityReqID.FIELD).orElseThrow() + "-" + from);
-        answer.setInt(SecurityRequestResult.FIELD, SecurityRequestResult.VALID_REQUEST);
-        answer.setInt(TotNoRelatedSym.FIELD, all.size());
-        answer.setBoolean(LastFragment.FIELD, to == all.size());
+        final Message response = response(MsgType.SECURITY_LIST, request, SecurityReqID.FIELD);
+        response.setString(SecurityResponseID.FIELD, request.getOptionalString(SecurityReqID.FIELD).orElseThrow() + "-" + from);
+        response.setInt(SecurityRequestResult.FIELD, SecurityRequestResult.VALID_REQUEST);
+        response.setInt(TotNoRelatedSym.FIELD, all.size());
+        response.setBoolean(LastFragment.FIELD, to == all.size());
         for (final Instrument instrument : all.subList(from, to)) {
             final Group entry =
-                Answers.entry(NoRelatedSym.FIELD, Symbol.FIELD, Currency.FIELD, RoundLot.FIELD, MinTradeVol.FIELD, Text.FIELD);
+                Responses.entry(NoRelatedSym.FIELD, Symbol.FIELD, Currency.FIELD, RoundLot.FIELD, MinTradeVol.FIELD, Text.FIELD);
             entry.setString(Symbol.FIELD, instrument.symbol());
             entry.setString(Currency.FIELD, instrument.quote().symbol());
             entry.setString(RoundLot.FIELD, instrument.quantityText(instrument.quantityStepLots()));
             entry.setString(MinTradeVol.FIELD, instrument.quantityText(instrument.minQuantityLots()));
             entry.setString(Text.FIELD, "tick_size " + instrument.priceText(instrument.priceStepTicks()));
-            answer.addGroupRef(entry);
+            response.addGroupRef(entry);
         }
-        return answer;
+        return response;
     }
 
     static Message massStatus(final Message request, final FixOrder order) {
-        final Message answer = Answers.status(order, FixSession.NO_REPORT);
-        Answers.copy(request, answer, MassStatusReqID.FIELD);
-        return answer;
+        final Message response = Responses.status(order, FixSession.NO_REPORT);
+        Responses.copy(request, response, MassStatusReqID.FIELD);
+        return response;
     }
 
     /** The only report of a mass status without orders. */
     static Message noOrders(final Message request) {
-        final Message answer = answer(MsgType.EXECUTION_REPORT, request, MassStatusReqID.FIELD);
-        answer.setString(OrderID.FIELD, Answers.NO_ORDER);
-        answer.setString(ExecID.FIELD, FixSession.NO_REPORT);
-        answer.setChar(ExecType.FIELD, ExecType.ORDER_STATUS);
-        answer.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
-        answer.setString(Symbol.FIELD, request.getOptionalString(Symbol.FIELD).orElse("[N/A]"));
-        answer.setChar(Side.FIELD, Side.UNDISCLOSED);
+        final Message response = response(MsgType.EXECUTION_REPORT, request, MassStatusReqID.FIELD);
+        response.setString(OrderID.FIELD, Responses.NO_ORDER);
+        response.setString(ExecID.FIELD, FixSession.NO_REPORT);
+        response.setChar(ExecType.FIELD, ExecType.ORDER_STATUS);
+        response.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
+        response.setString(Symbol.FIELD, request.getOptionalString(Symbol.FIELD).orElse("[N/A]"));
+        response.setChar(Side.FIELD, Side.UNDISCLOSED);
         for (final int tag : new int[] {TotNumReports.FIELD, LeavesQty.FIELD, CumQty.FIELD, AvgPx.FIELD}) {
-            answer.setInt(tag, 0);
+            response.setInt(tag, 0);
         }
-        return answer;
+        return response;
     }
 
     static Message tradesAck(final Message request, final int status) {
-        final Message answer =
-            answer(MsgType.TRADE_CAPTURE_REPORT_REQUEST_ACK, request, TradeRequestID.FIELD, TradeRequestType.FIELD);
-        answer.setInt(TradeRequestResult.FIELD, TradeRequestResult.SUCCESSFUL);
-        answer.setInt(TradeRequestStatus.FIELD, status);
-        return answer;
+        final Message response =
+            response(MsgType.TRADE_CAPTURE_REPORT_REQUEST_ACK, request, TradeRequestID.FIELD, TradeRequestType.FIELD);
+        response.setInt(TradeRequestResult.FIELD, TradeRequestResult.SUCCESSFUL);
+        response.setInt(TradeRequestStatus.FIELD, status);
+        return response;
     }
 
     /** A TradeCaptureReport with the account's side of a trade. */
     static Message trade(final Message request, final Instrument instrument, final OwnTradeRow trade) {
-        final Message report = answer(MsgType.TRADE_CAPTURE_REPORT, request, TradeRequestID.FIELD);
+        final Message report = response(MsgType.TRADE_CAPTURE_REPORT, request, TradeRequestID.FIELD);
         final char side = trade.isBuyer() ? Side.BUY : Side.SELL;
-        final LocalDateTime time = Answers.time(trade.timestampNs());
+        final LocalDateTime time = Responses.time(trade.timestampNs());
         report.setString(TradeReportID.FIELD, instrument.symbol() + "-" + trade.tradeId() + "-" + side);
         report.setString(SecondaryExecID.FIELD, Long.toString(trade.tradeId()));
         report.setBoolean(PreviouslyReported.FIELD, true);
@@ -189,11 +189,11 @@ final class QueryAnswers {
         report.setString(LastPx.FIELD, instrument.priceText(trade.priceTicks()));
         report.setUtcDateOnly(TradeDate.FIELD, time.toLocalDate());
         report.setUtcTimeStamp(TransactTime.FIELD, time, true);
-        final Group entry = Answers.entry(
+        final Group entry = Responses.entry(
             NoSides.FIELD, Side.FIELD, OrderID.FIELD, Commission.FIELD, CommType.FIELD, CommCurrency.FIELD, GrossTradeAmt.FIELD);
         entry.setChar(Side.FIELD, side);
         entry.setString(OrderID.FIELD, Long.toString(trade.orderId()));
-        Answers.setFee(entry, instrument.feeAsset(trade.feeAssetId(), trade.isBuyer()), trade.fee());
+        Responses.setFee(entry, instrument.feeAsset(trade.feeAssetId(), trade.isBuyer()), trade.fee());
         entry.setString(GrossTradeAmt.FIELD, instrument.quoteText(trade.quoteAmount()));
         report.addGroupRef(entry);
         return report;

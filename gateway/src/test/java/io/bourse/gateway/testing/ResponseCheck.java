@@ -11,39 +11,39 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks answers of {@code /api/v1} against {@code /openapi.json} of the same gateway. It is stricter than the document: only
+ * Checks responses of {@code /api/v1} against {@code /openapi.json} of the same gateway. It is stricter than the document: only
  * errors may have fields that are not described.
  */
-final class AnswerCheck {
+final class ResponseCheck {
     /** The document is the same for all gateways of a build. */
     private static JsonNode document;
 
-    private AnswerCheck() {
+    private ResponseCheck() {
     }
 
-    static void check(final HttpResponse<String> answer) {
-        final String path = answer.uri().getPath();
+    static void check(final HttpResponse<String> response) {
+        final String path = response.uri().getPath();
         if (!path.startsWith("/api/v1/")) {
             return;
         }
         final JsonNode operation =
-            operation(document(answer), path, answer.request().method().toLowerCase(Locale.ROOT));
+            operation(document(response), path, response.request().method().toLowerCase(Locale.ROOT));
         if (!operation.isMissingNode()) {
             final JsonNode responses = operation.path("responses");
-            final JsonNode response = responses.path(
-                answer.statusCode() == 200 ? "200" : answer.statusCode() / 100 + "XX");
-            final JsonNode schema = response.path("content").path("application/json").path("schema");
-            final String where = answer.request().method() + ' ' + path + ' ' + answer.statusCode();
+            final JsonNode described = responses.path(
+                response.statusCode() == 200 ? "200" : response.statusCode() / 100 + "XX");
+            final JsonNode schema = described.path("content").path("application/json").path("schema");
+            final String where = response.request().method() + ' ' + path + ' ' + response.statusCode();
             if (schema.isMissingNode()) {
-                throw new AssertionError(where + " is not described: see Answering");
+                throw new AssertionError(where + " is not described: see Responder");
             }
-            check(schema, Json.tree(answer.body()), where);
+            check(schema, Json.tree(response.body()), where);
         }
     }
 
-    private static synchronized JsonNode document(final HttpResponse<String> answer) {
+    private static synchronized JsonNode document(final HttpResponse<String> response) {
         if (document == null) {
-            document = RestClient.anonymous(answer.uri().resolve("/").toString()).get("openapi.json").json();
+            document = RestClient.anonymous(response.uri().resolve("/").toString()).get("openapi.json").json();
         }
         return document;
     }
