@@ -3,20 +3,31 @@ package io.bourse.service;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.Order;
 import io.bourse.engine.RuleLevel;
+import io.bourse.schema.AccountsCommandEncoder;
+import io.bourse.schema.AmendAndRenameOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
+import io.bourse.schema.ChangeMaxPriceEncoder;
+import io.bourse.schema.ChangePerpetualTermsEncoder;
+import io.bourse.schema.ControlPerpetualEncoder;
 import io.bourse.schema.DeclareExchangeKindEncoder;
+import io.bourse.schema.DepositPlayMoneyEncoder;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
+import io.bourse.schema.RemoveInstrumentEncoder;
 import io.bourse.schema.ReplaceOrderEncoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
+import io.bourse.schema.SetLimitEncoder;
+import io.bourse.schema.SetSelfTradePreventionEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -107,6 +118,22 @@ class IngressAdapterTest {
         older.engine.raiseRuleLevel(RuleLevel.V0_9);
         older.deliver(ServiceBench.HEADER_LENGTH + DeclareExchangeKindEncoder.BLOCK_LENGTH);
         assertEquals(io.bourse.engine.ExchangeKind.REAL, older.engine.exchangeKind());
+    }
+
+    @Test
+    void shouldKeepEachCommandFromTheRulesBeforeIt() {
+        assertFirstKnown(RuleLevel.V0_9, DepositPlayMoneyEncoder.TEMPLATE_ID, ChangeMaxPriceEncoder.TEMPLATE_ID,
+            AccountsCommandEncoder.TEMPLATE_ID, RemoveInstrumentEncoder.TEMPLATE_ID, SetLimitEncoder.TEMPLATE_ID,
+            AmendAndRenameOrderEncoder.TEMPLATE_ID);
+        assertFirstKnown(RuleLevel.V0_10, SetSelfTradePreventionEncoder.TEMPLATE_ID);
+        assertFirstKnown(RuleLevel.V0_11, ControlPerpetualEncoder.TEMPLATE_ID, ChangePerpetualTermsEncoder.TEMPLATE_ID);
+    }
+
+    private static void assertFirstKnown(final RuleLevel first, final int... templateIds) {
+        for (final int templateId : templateIds) {
+            assertEquals(first, Stream.of(RuleLevel.values()).filter(level -> SchemaVersions.exists(templateId, level))
+                .findFirst().orElseThrow(), "templateId=" + templateId);
+        }
     }
 
     @Test

@@ -29,9 +29,6 @@ final class Backstops {
 
     /** In a full market, an offer displaces the least funded one if that is a token, so empty accounts cannot occupy places. */
     RejectReason offer(final Account account, final Market market, final long notionalMax) {
-        if (!market.since011()) {
-            return RejectReason.MALFORMED;
-        }
         if (market.isDelisted()) {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }

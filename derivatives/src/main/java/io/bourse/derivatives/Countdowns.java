@@ -23,9 +23,6 @@ final class Countdowns {
     }
 
     RejectReason restart(final Account account, final Market market, final long durationNs) {
-        if (!market.since011()) {
-            return RejectReason.MALFORMED;
-        }
         if (durationNs < 0 || durationNs > DURATION_MAX_NS) {
             return RejectReason.INVALID_TIMEOUT;
         }

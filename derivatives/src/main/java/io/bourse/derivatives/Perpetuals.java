@@ -171,7 +171,7 @@ public final class Perpetuals {
     }
 
     private void control(final CommandHeader header, final int instrumentId, final Function<Market, RejectReason> command) {
-        byOperator(header, instrumentId, (funds, market) -> market.since011() ? command.apply(market) : RejectReason.MALFORMED);
+        byOperator(header, instrumentId, (funds, market) -> command.apply(market));
     }
 
     private void byOperator(

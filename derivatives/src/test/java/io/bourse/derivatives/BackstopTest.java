@@ -93,7 +93,6 @@ class BackstopTest {
         assertEquals(RejectReason.INVALID_AMOUNT, desk.backstop(MAKER, 1, 10 * CAP + 1));
         assertEquals(RejectReason.UNKNOWN_ACCOUNT, desk.backstop(Desk.HOUSE, 1, 1));
         assertEquals(RejectReason.UNKNOWN_INSTRUMENT, desk.backstop(MAKER, 3, 1));
-        assertEquals(RejectReason.MALFORMED, ProposedMarkets.open(RuleLevel.V0_10).backstop(MAKER, 1, 1));
         ok(desk.state(2, InstrumentState.DELISTED));
         assertEquals(RejectReason.INSTRUMENT_NOT_TRADING, desk.backstop(MAKER, 2, 1));
         assertEquals(List.of(new PerpetualViews.Backstop(MAKER, CAP)), desk.perpetuals.views().backstops(1));

@@ -146,7 +146,6 @@ class UnattendedOrdersTest {
         assertEquals(RejectReason.INVALID_ORDER_FLAGS, earlier.order(1, trailingOnMark()));
         assertEquals(RejectReason.INVALID_ORDER_FLAGS, earlier.order(1, closing(OrderFlags.ENDS_WITH_POSITION)));
         assertEquals(RejectReason.INVALID_ORDER_FLAGS, earlier.order(1, closing(OrderFlags.PRICE_PROTECT)));
-        assertEquals(RejectReason.MALFORMED, countDown(earlier, 1, 100));
     }
 
     private static RejectReason countDown(final Desk at, final int market, final long durationNs) {

@@ -6,20 +6,18 @@ public final class AccountOperations {
     private final Ledger ledger;
     private final AccountCommands accountCommands;
     private final Transfers transfers;
-    private final Rules rules;
     private final CommandResult result;
     private final Funds funds;
     private final OrderValidator validator;
 
     AccountOperations(
         final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers,
-        final Rules rules, final Funds funds, final OrderValidator validator) {
+        final Funds funds, final OrderValidator validator) {
         this.validator = validator;
         this.cycle = cycle;
         this.ledger = ledger;
         this.accountCommands = accountCommands;
         this.transfers = transfers;
-        this.rules = rules;
         result = cycle.result;
         this.funds = funds;
     }
@@ -98,12 +96,11 @@ public final class AccountOperations {
 
     /**
      * Sets the {@link SelfTradePrevention} code of the account's later orders that name none. Open orders keep their mode.
-     * Outcomes: subject account id; UNKNOWN_ACCOUNT, INVALID_SELF_TRADE_PREVENTION; MALFORMED before the rules of 0.10.
+     * Outcomes: subject account id; UNKNOWN_ACCOUNT, INVALID_SELF_TRADE_PREVENTION.
      */
     public void setSelfTradePrevention(final CommandHeader header, final int mode) {
         cycle.begin(header);
-        cycle.end(header, !rules.since(RuleLevel.V0_10) ? RejectReason.MALFORMED
-            : accountCommands.setSelfTradePrevention(header.accountId, mode, result));
+        cycle.end(header, accountCommands.setSelfTradePrevention(header.accountId, mode, result));
     }
 
     /**
@@ -120,27 +117,23 @@ public final class AccountOperations {
             ledger.account(header.accountId), assetId, amount, idempotencyHigh, idempotencyLow, false, result));
     }
 
-    /**
-     * A {@link #deposit} that a user makes for itself. Further outcomes: WRONG_EXCHANGE_KIND (the exchange is real); MALFORMED by
-     * the rules of 0.8.
-     */
+    /** A {@link #deposit} that a user makes for itself. Further outcomes: WRONG_EXCHANGE_KIND (the exchange is real). */
     public void depositPlayMoney(
         final CommandHeader header, final int assetId, final long amount,
         final long idempotencyHigh, final long idempotencyLow) {
         cycle.begin(header);
-        cycle.end(header, !rules.since(RuleLevel.V0_9) ? RejectReason.MALFORMED : transfers.deposit(
+        cycle.end(header, transfers.deposit(
             ledger.account(header.accountId), assetId, amount, idempotencyHigh, idempotencyLow, true, result));
     }
 
     /**
      * Declares the {@link ExchangeKind} by its code, for ever; for the operator. The same kind may be declared again. Outcomes:
      * subject the code of the kind; NOT_AUTHORISED, INVALID_SETTING (neither demo nor real), WRONG_EXCHANGE_KIND (subject: the
-     * kind that it has); MALFORMED by the rules of 0.8.
+     * kind that it has).
      */
     public void declareExchangeKind(final CommandHeader header, final int kind) {
         cycle.begin(header);
-        cycle.end(header, !rules.since(RuleLevel.V0_9) ? RejectReason.MALFORMED
-            : header.accountId != 0 ? RejectReason.NOT_AUTHORISED : transfers.declareKind(kind, result));
+        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : transfers.declareKind(kind, result));
     }
 
     /**

@@ -119,9 +119,9 @@ public final class Engine {
         final Definitions definitions = new Definitions(listener, ledger, instruments, rules);
         limitCommands = new LimitCommands(
             limits, ledger, instruments, orders, gateways, transfers, blockedSessions, clientSessions, quoteSets);
-        accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules,
+        accounts = new AccountOperations(cycle, ledger, accountCommands, transfers,
             new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher, instruments), validator);
-        markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands, rules);
+        markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands);
         extensions = new Extensions(ledger, dueWork, expiries.alarm,
             new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher,
                 instrumentCommands, rules));
@@ -415,7 +415,7 @@ public final class Engine {
     }
 
     /**
-     * The same with a limit on the change of position. Rules before 0.12 reject one with INVALID_SETTING.
+     * The same with a limit on the change of position.
      *
      * @param maxNetLots difference between the lots bought and sold per window that triggers the protection; 0: no limit
      */

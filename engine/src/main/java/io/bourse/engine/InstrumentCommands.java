@@ -70,9 +70,6 @@ final class InstrumentCommands implements DueTask {
             return reason;
         }
         final boolean keepsMaxPrice = newMaxPriceTicks == InstrumentChange.KEEP;
-        if (!keepsMaxPrice && !rules.since(RuleLevel.V0_9)) {
-            return RejectReason.MALFORMED;
-        }
         final long maxPriceTicks = keepsMaxPrice ? instrument.maxPriceTicks : newMaxPriceTicks;
         if (!change.isValid(instrument, maxPriceTicks) || !keepsMaxPrice && change.effectiveNs > expiries.nowNs) {
             return RejectReason.INVALID_DEFINITION;

@@ -6,14 +6,12 @@ public final class MarketOperations {
     private final Definitions definitions;
     private final InstrumentCommands instrumentCommands;
     private final LimitCommands limitCommands;
-    private final Rules rules;
     private final CommandResult result;
 
     MarketOperations(
         final CommandCycle cycle, final Definitions definitions, final InstrumentCommands instrumentCommands,
-        final LimitCommands limitCommands, final Rules rules) {
+        final LimitCommands limitCommands) {
         this.limitCommands = limitCommands;
-        this.rules = rules;
         this.cycle = cycle;
         this.definitions = definitions;
         this.instrumentCommands = instrumentCommands;
@@ -74,7 +72,7 @@ public final class MarketOperations {
     /**
      * Changes rules of an instrument together with its maximum price, unless that is {@link InstrumentChange#KEEP}. Further
      * outcomes: INVALID_DEFINITION (the change is not at once), PRICE_ABOVE_MAXIMUM (the last or the reference price is above
-     * the new maximum; subject: the higher of them); MALFORMED by the rules of 0.8.
+     * the new maximum; subject: the higher of them).
      */
     public void changeInstrument(final CommandHeader header, final InstrumentChange change, final long maxPriceTicks) {
         cycle.begin(header);
@@ -92,33 +90,26 @@ public final class MarketOperations {
 
     /**
      * Removes an asset that was never deposited and that no instrument names; for the operator. Its symbol is free again, its id
-     * is not. Outcomes: subject asset id; NOT_AUTHORISED, UNKNOWN_ASSET, INVALID_STATE (in use); MALFORMED by the rules of 0.8.
+     * is not. Outcomes: subject asset id; NOT_AUTHORISED, UNKNOWN_ASSET, INVALID_STATE (in use).
      */
     public void removeAsset(final CommandHeader header, final int assetId) {
         cycle.begin(header);
-        final RejectReason reason = checkSince09(header);
-        cycle.end(header, reason != null ? reason : definitions.removeAsset(assetId, result));
+        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : definitions.removeAsset(assetId, result));
     }
 
     /** The same for an instrument that has never accepted an order, with UNKNOWN_INSTRUMENT. */
     public void removeInstrument(final CommandHeader header, final int instrumentId) {
         cycle.begin(header);
-        final RejectReason reason = checkSince09(header);
-        cycle.end(header, reason != null ? reason : definitions.removeInstrument(instrumentId, result));
+        cycle.end(header, header.accountId != 0
+            ? RejectReason.NOT_AUTHORISED : definitions.removeInstrument(instrumentId, result));
     }
 
     /**
      * Sets the {@link Limit} of a code; for the operator. What the engine already holds stays. There is no event. Outcomes:
-     * NOT_AUTHORISED, INVALID_SETTING (unknown code; below 1 or {@link Engine#used}; above {@link Limit#max}); MALFORMED by the
-     * rules of 0.8.
+     * NOT_AUTHORISED, INVALID_SETTING (unknown code; below 1 or {@link Engine#used}; above {@link Limit#max}).
      */
     public void setLimit(final CommandHeader header, final int limit, final int value) {
         cycle.begin(header);
-        final RejectReason reason = checkSince09(header);
-        cycle.end(header, reason != null ? reason : limitCommands.set(limit, value));
-    }
-
-    private RejectReason checkSince09(final CommandHeader header) {
-        return !rules.since(RuleLevel.V0_9) ? RejectReason.MALFORMED : header.accountId != 0 ? RejectReason.NOT_AUTHORISED : null;
+        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : limitCommands.set(limit, value));
     }
 }

@@ -145,7 +145,7 @@ final class OrderCommands {
     RejectReason amend(
         final long accountId, final long orderId, final ClientOrderId clientOrderId,
         final long priceTicks, final long quantityLots, final ClientOrderId newId, final CommandResult result) {
-        if (!isName(orderId, clientOrderId) || !newId.isValid() || !newId.isEmpty() && !rules.since(RuleLevel.V0_9)) {
+        if (!isName(orderId, clientOrderId) || !newId.isValid()) {
             return RejectReason.MALFORMED;
         }
         result.clientOrderId.set(clientOrderId);

@@ -57,10 +57,7 @@ final class QuoteSets {
     RejectReason reset(
         final Account account, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills,
         final long maxNetLots) {
-        if (maxNetLots < 0 || maxNetLots > 0 && !rules.since(RuleLevel.V0_12)) {
-            return RejectReason.INVALID_SETTING;
-        }
-        if (quoteSetId < 1 || windowNs < 1 || windowNs > WINDOW_MAX_NS || maxLots < 0 || maxFills < 0) {
+        if (quoteSetId < 1 || windowNs < 1 || windowNs > WINDOW_MAX_NS || maxLots < 0 || maxFills < 0 || maxNetLots < 0) {
             return RejectReason.INVALID_SETTING;
         }
         final QuoteSet known = find(account, quoteSetId);

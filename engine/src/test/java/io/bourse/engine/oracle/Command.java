@@ -106,4 +106,15 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
         }
         return text.toString();
     }
+
+    /** Whether it can reach the engine under the rules of a level. The service drops what an earlier release did not know. */
+    boolean existsAt(final int level) {
+        return switch (kind) {
+            case PLAY_MONEY, DECLARE_KIND, REMOVE_ASSET, REMOVE_INSTRUMENT, SET_LIMIT, CHANGE_MAX_PRICE, AMEND_AND_RENAME ->
+                level >= 9;
+            case DEFAULT_PREVENTION -> level >= 10;
+            case RESET_PROTECTION -> level >= 12 || field(4) == 0;
+            default -> true;
+        };
+    }
 }

@@ -78,7 +78,7 @@ final class EngineDriver {
     }
 
     private void sequenced(final Command command, final long[] it) {
-        switch (command.kind()) {
+        switch (command.existsAt(engine.ruleLevel().code()) ? command.kind() : CommandKind.MALFORMED) {
             case MALFORMED -> engine.rejectMalformed(header);
             case WITH_DEADLINE -> {
                 if (engine.isLate(header, it[0])) {

@@ -225,7 +225,7 @@ final class NaiveEngine {
     }
 
     private RejectReason dispatch(final int gatewayId, final Command command, final NaiveResult result) {
-        return switch (command.kind()) {
+        return switch (command.existsAt(state.rules) ? command.kind() : CommandKind.MALFORMED) {
             case NEW_ORDER -> orders.enter(command, result);
             case REPLACE -> orders.replace(command, result);
             case AMEND, AMEND_AND_RENAME -> orders.amend(command, result);
@@ -244,19 +244,19 @@ final class NaiveEngine {
             case FEE_RATES -> markets.feeRates(command, result);
             case TRANSFER -> transfers.transfer(command, assetCount(), result);
             case DEPOSIT -> transfers.deposit(command, assetCount(), result);
-            case PLAY_MONEY -> state.hasRulesOf9() ? transfers.deposit(command, assetCount(), result) : RejectReason.MALFORMED;
-            case DECLARE_KIND -> state.hasRulesOf9() ? transfers.declare(command, result) : RejectReason.MALFORMED;
+            case PLAY_MONEY -> transfers.deposit(command, assetCount(), result);
+            case DECLARE_KIND -> transfers.declare(command, result);
             case WITHDRAW -> transfers.withdraw(command, assetCount(), result);
             case FINISH_WITHDRAWAL -> transfers.finish(command, result);
             case CREATE_ACCOUNT -> definitions.account(command, result);
             case DEFINE_ASSET -> definitions.asset(command, result);
             case DEFINE_INSTRUMENT -> definitions.instrument(command, result);
             case INSTRUMENT_STATE, REFERENCE_PRICE, CHANGE_INSTRUMENT, CHANGE_MAX_PRICE -> markets.execute(command, result);
-            case REMOVE_ASSET, REMOVE_INSTRUMENT, SET_LIMIT -> !state.hasRulesOf9() ? RejectReason.MALFORMED
-                : command.accountId() != 0 ? RejectReason.NOT_AUTHORISED : operate(command, result);
+            case REMOVE_ASSET, REMOVE_INSTRUMENT, SET_LIMIT ->
+                command.accountId() != 0 ? RejectReason.NOT_AUTHORISED : operate(command, result);
             case USE_NONCE -> nonces.use(command);
             case FEE_ASSET -> accounts.feeAsset(command, result);
-            case DEFAULT_PREVENTION -> state.rules >= 10 ? accounts.prevention(command, result) : RejectReason.MALFORMED;
+            case DEFAULT_PREVENTION -> accounts.prevention(command, result);
             case WITH_DEADLINE -> command.field(0) < state.nowNs ? late(command, result) : RejectReason.MALFORMED;
             case TIMER -> null;
             default -> RejectReason.MALFORMED;

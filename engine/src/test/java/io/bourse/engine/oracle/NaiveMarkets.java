@@ -138,9 +138,6 @@ final class NaiveMarkets {
         final boolean hasMaxPrice = change.kind() == CommandKind.CHANGE_MAX_PRICE && change.field(1) != KEEP;
         final long maxPrice = hasMaxPrice ? change.field(1) : instrument.maxPrice;
         final long effectiveNs = change.kind() == CommandKind.CHANGE_MAX_PRICE ? 0 : change.field(1);
-        if (hasMaxPrice && !state.hasRulesOf9()) {
-            return RejectReason.MALFORMED;
-        }
         final boolean valid = effectiveNs >= 0 && isIn(it[0], 1, maxPrice) && maxPrice <= Long.MAX_VALUE / instrument.tick &&
             isIn(it[1], 1, it[3]) &&
             isIn(it[2], 1, it[3]) && isIn(it[4], 0, it[5]) && it[5] > 0 && isIn(it[6], -100_000, 1_000_000) &&

@@ -209,7 +209,7 @@ final class NaiveOrderCommands {
 
     RejectReason amend(final Command command, final NaiveResult result) {
         final long[] newName = Arrays.copyOfRange(command.fields(), Command.NEW_ID, Command.NEW_ID + 4);
-        if (!isName(command, 0) || !NaiveText.isText(newName, 0) || !NaiveText.isEmpty(newName, 0) && !state.hasRulesOf9()) {
+        if (!isName(command, 0) || !NaiveText.isText(newName, 0)) {
             return RejectReason.MALFORMED;
         }
         result.echo(command.fields(), 1);

@@ -48,7 +48,7 @@ final class NaiveQuotes {
         if (id <= 0 || windowNs <= 0 || windowNs > HOUR_NS || command.field(1) < 0 || command.field(2) < 0) {
             return RejectReason.INVALID_SETTING;
         }
-        if (command.field(4) < 0 || command.field(4) != 0 && state.rules < 12) {
+        if (command.field(4) < 0) {
             return RejectReason.INVALID_SETTING;
         }
         QuoteSet set = state.quoteSet(command.accountId(), id);
