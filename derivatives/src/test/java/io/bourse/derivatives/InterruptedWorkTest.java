@@ -63,7 +63,7 @@ class InterruptedWorkTest {
         assertEquals(steady.engine.stateHash(), restarted.engine.stateHash());
     }
 
-    private static Function<Desk, RejectReason> list(final RandomFlow flow, final Desk seen) {
+    static Function<Desk, RejectReason> list(final RandomFlow flow, final Desk seen) {
         final int user = 1 + flow.random.nextInt(Desk.USERS);
         if (flow.oneIn(4)) {
             final long orderId = flow.pick(
@@ -80,7 +80,7 @@ class InterruptedWorkTest {
         };
     }
 
-    private static Function<Desk, RejectReason> control(final RandomFlow flow, final Desk seen) {
+    static Function<Desk, RejectReason> control(final RandomFlow flow, final Desk seen) {
         final int user = 1 + flow.random.nextInt(Desk.USERS);
         final int market = 1 + flow.random.nextInt(2);
         final boolean isOn = flow.oneIn(5);
