@@ -431,7 +431,7 @@ final class PerpetualRecords implements StatePart {
     }
 
     private boolean since(final RuleLevel first) {
-        return in == null ? engine.extensions().margins().since(first) : in.since(first);
+        return engine.rules().since(first);
     }
 
     private Market nextMarket() {

@@ -96,9 +96,9 @@ public final class BookReader {
         return order.instrument.book.levelLots(order.instrument.book.levelOf(order.slot));
     }
 
-    /** Visits the records of all open orders as {@link Engine#accept} does, without their labels. */
+    /** Visits the records of all open orders as {@link Engine#accept} does. */
     public void accept(final Instrument instrument, final StateVisitor visitor) {
-        new OrderWriter(orders, visitor, false).accept(instrument);
+        new OrderWriter(orders, visitor).accept(instrument);
     }
 
     private Order firstFrom(final OrderBook book, final long key) {

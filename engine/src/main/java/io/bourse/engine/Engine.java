@@ -62,6 +62,7 @@ public final class Engine {
     /** Header of timers: gateway 0. */
     private final CommandHeader timerHeader = new CommandHeader();
     private final StateHash stateHash = new StateHash();
+    private final StateVisitor sampler;
     /** Hash of the loaded records if they were of an older format; else 0. */
     private long olderFormatHash;
 
@@ -126,19 +127,22 @@ public final class Engine {
             new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher,
                 instrumentCommands, rules));
         state = newState();
+        sampler = new EarlierFormat(rules, stateHash);
     }
 
     private EngineState newState() {
         final HeaderRecord header = new HeaderRecord(ledger, instruments, orders, matcher, transfers, gateways, blockedSessions,
             clientSessions, storage, nonces, rules, limits);
+        final StateHash orderHash = new StateHash();
+        final OrderSample sample = new OrderSample(orders, orderHash, new EarlierFormat(rules, orderHash));
         return new EngineState(header)
-            .add(new OrderRecords(ledger, instruments, orders, expiries, triggered, matcher, rules),
+            .add(new OrderRecords(ledger, instruments, orders, expiries, triggered, matcher, sample),
                 RecordKind.ORDER, RecordKind.FIRST_NAME)
-            .add(new LedgerRecords(ledger, instruments, deadManTimers, rules),
+            .add(new LedgerRecords(ledger, instruments, deadManTimers),
                 RecordKind.ASSET, RecordKind.ACCOUNT, RecordKind.BALANCE)
-            .add(new MarketRecords(instruments, ledger, rules), RecordKind.INSTRUMENT, RecordKind.INSTRUMENT_CHANGE)
+            .add(new MarketRecords(instruments, ledger), RecordKind.INSTRUMENT, RecordKind.INSTRUMENT_CHANGE)
             .add(new TransferRecords(transfers, ledger), RecordKind.TRANSFER, RecordKind.WITHDRAWAL, RecordKind.USED_TRANSFER_IDS)
-            .add(new SessionRecords(gateways, blockedSessions, clientSessions, quoteSets, nonces, ledger, rules),
+            .add(new SessionRecords(gateways, blockedSessions, clientSessions, quoteSets, nonces, ledger),
                 RecordKind.GATEWAY, RecordKind.BLOCKED_SESSION, RecordKind.CLIENT_SESSION, RecordKind.QUOTE_SET, RecordKind.NONCE)
             .add(extensions.records, RecordKind.EXTENSION);
     }
@@ -151,6 +155,11 @@ public final class Engine {
     /** The rules by which commands are executed. */
     public RuleLevel ruleLevel() {
         return rules.level;
+    }
+
+    /** Tells other modules which rules are in force. */
+    public Rules rules() {
+        return rules;
     }
 
     /** Executes all later commands by the rules of a level, unless newer ones are in force. There is no event. */
@@ -617,7 +626,7 @@ public final class Engine {
 
     /** Traverses the whole state, in the order of {@link RecordKind}. */
     public void accept(final StateVisitor visitor) {
-        state.accept(cycle.timestampNs, visitor);
+        state.accept(cycle.timestampNs, new EarlierFormat(rules, visitor));
     }
 
     /**
@@ -625,12 +634,11 @@ public final class Engine {
      * invalid.
      */
     public void load(final StateSource source) {
-        final HashedRecords records = new HashedRecords(source);
+        final EarlierRecords records = new EarlierRecords(source, instruments);
         final RecordReader in = new RecordReader(records, ledger);
         state.load(in, hashing);
         cycle.timestampNs = in.timestampNs;
-        rules.level = in.ruleLevel;
-        olderFormatHash = in.formatVersion == rules.level.formatVersion ? 0 : records.hash();
+        olderFormatHash = records.storedHash();
         expiries.nowNs = cycle.timestampNs;
         expiries.alarm.include(delistings.nextDeadlineNs());
     }
@@ -649,7 +657,7 @@ public final class Engine {
      */
     public long sampleHash(final long round) {
         stateHash.reset();
-        state.sample(round, cycle.timestampNs, ledger, stateHash);
+        state.sample(round, cycle.timestampNs, ledger, sampler);
         return stateHash.value();
     }
 

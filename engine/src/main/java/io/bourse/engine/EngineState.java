@@ -63,14 +63,9 @@ final class EngineState {
         hashing.salt(in.timestampNs);
         for (int code = in.nextRecord(); code != 0; code = in.nextRecord()) {
             final RecordKind kind = RecordKind.of(code);
-            final boolean isSkipped = code == RecordKind.REMEMBERED_ORDER && !in.since(RuleLevel.V0_8);
-            final boolean isKnown = isSkipped || kind != null && kind != RecordKind.ENGINE;
-            require(isKnown && code >= lastCode, "record kind=", code, " is not known, or out of order");
-            if (isSkipped) {
-                in.skip(in.remainingFields());
-            } else {
-                owners[code].read(kind, in);
-            }
+            require(kind != null && kind != RecordKind.ENGINE && code >= lastCode,
+                "record kind=", code, " is not known, or out of order");
+            owners[code].read(kind, in);
             seen[code]++;
             lastCode = code;
         }

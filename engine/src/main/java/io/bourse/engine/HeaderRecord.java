@@ -71,54 +71,43 @@ final class HeaderRecord {
         visitor.field("instrumentChangeCount", changeCount);
         visitor.field("nonceCount", nonces.count());
         visitor.field("operatorNonceFloorMs", nonces.operators.floorMs);
-        if (rules.since(RuleLevel.V0_9)) {
-            visitor.field("ruleLevel", rules.level.code());
-            visitor.field("exchangeKind", transfers.exchangeKind.code());
-            transfers.window().recentIds.write(visitor);
-            visitor.field("lastAssetId", ledger.assetCount());
-            visitor.field("lastInstrumentId", instruments.count());
-            visitor.field("skippedTradeId", instruments.skippedTradeId());
-            for (final Limit limit : Limit.ALL) {
-                visitor.field("limit", limits.isSet(limit) ? limits.of(limit) : 0);
-            }
+        visitor.field("ruleLevel", rules.level.code());
+        visitor.field("exchangeKind", transfers.exchangeKind.code());
+        transfers.window().recentIds.write(visitor);
+        visitor.field("lastAssetId", ledger.assetCount());
+        visitor.field("lastInstrumentId", instruments.count());
+        visitor.field("skippedTradeId", instruments.skippedTradeId());
+        for (final Limit limit : Limit.ALL) {
+            visitor.field("limit", limits.isSet(limit) ? limits.of(limit) : 0);
         }
     }
 
     void read(final RecordReader in) {
         require(ledger.assetCount() == 0 && ledger.accountCount() == 0 && gateways.count() == 0, "the engine is not new");
-        in.formatVersion = in.next();
-        require(RecordReader.isKnown(in.formatVersion), "format version=", in.formatVersion, " is not that of a release");
+        final long formatVersion = in.next();
+        require(RuleLevel.isFormat(formatVersion), "format version=", formatVersion, " is not that of a release");
         in.timestampNs = in.next();
         matcher.lastOrderId = in.next();
         transfers.lastWithdrawalId = in.next();
         in.readCounts(RecordKind.GATEWAY, RecordKind.ASSET, RecordKind.INSTRUMENT, RecordKind.ACCOUNT, RecordKind.ORDER,
-            RecordKind.TRANSFER, RecordKind.WITHDRAWAL);
-        if (in.since(RuleLevel.V0_8)) {
-            in.readCounts(RecordKind.BLOCKED_SESSION);
-            in.usedTransferIdCount = in.next();
-        } else {
-            in.announced[RecordKind.REMEMBERED_ORDER] = in.next();
-            in.readCounts(RecordKind.BLOCKED_SESSION);
-        }
+            RecordKind.TRANSFER, RecordKind.WITHDRAWAL, RecordKind.BLOCKED_SESSION);
+        in.usedTransferIdCount = in.next();
         require(storage.restore(in.next(), in.next()), "members with low storage are not possible");
-        if (in.since(RuleLevel.V0_8)) {
-            in.readCounts(RecordKind.CLIENT_SESSION, RecordKind.QUOTE_SET, RecordKind.INSTRUMENT_CHANGE, RecordKind.NONCE);
-            nonces.operators.floorMs = in.next();
-        }
-        if (in.since(RuleLevel.V0_9)) {
-            in.ruleLevel = RuleLevel.of(in.nextInt());
-            require(in.ruleLevel != null && in.ruleLevel != RuleLevel.V0_8, "the level of rules is not one of this format");
-            transfers.exchangeKind = ExchangeKind.of(in.nextInt());
-            require(transfers.exchangeKind != null, "the kind of the exchange is not known");
-            require(transfers.window().recentIds.restore(in.nextInt(), in.nextInt(), in.timestampNs),
-                "the recent ids are not possible");
-            readLastIdsAndLimits(in);
-        }
+        in.readCounts(RecordKind.CLIENT_SESSION, RecordKind.QUOTE_SET, RecordKind.INSTRUMENT_CHANGE, RecordKind.NONCE);
+        nonces.operators.floorMs = in.next();
+        final RuleLevel level = RuleLevel.of(in.nextInt());
+        require(level != null && level.formatVersion == formatVersion, "the level of rules is not one of this format");
+        rules.level = level;
+        transfers.exchangeKind = ExchangeKind.of(in.nextInt());
+        require(transfers.exchangeKind != null, "the kind of the exchange is not known");
+        require(transfers.window().recentIds.restore(in.nextInt(), in.nextInt(), in.timestampNs),
+            "the recent ids are not possible");
+        readLastIdsAndLimits(in);
     }
 
     /** Applies what must wait until all other records are read. */
     void finish(final RecordReader in) {
-        require(!in.since(RuleLevel.V0_8) || transfers.window().usedIdCount() == in.usedTransferIdCount,
+        require(transfers.window().usedIdCount() == in.usedTransferIdCount,
             "used ids of transfers expected=" + in.usedTransferIdCount + " read=" + transfers.window().usedIdCount());
         ledger.skipAccountIds(instruments.skippedTradeId());
         ledger.skipAssetIds(in.lastAssetId);

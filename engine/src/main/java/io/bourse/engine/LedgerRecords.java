@@ -7,14 +7,11 @@ final class LedgerRecords implements StatePart {
     private final Ledger ledger;
     private final InstrumentTable instruments;
     private final DeadManTimers deadManTimers;
-    private final Rules rules;
 
-    LedgerRecords(
-        final Ledger ledger, final InstrumentTable instruments, final DeadManTimers deadManTimers, final Rules rules) {
+    LedgerRecords(final Ledger ledger, final InstrumentTable instruments, final DeadManTimers deadManTimers) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.deadManTimers = deadManTimers;
-        this.rules = rules;
     }
 
     @Override
@@ -114,12 +111,8 @@ final class LedgerRecords implements StatePart {
         visitor.field("masterAccountId", account.masterAccountId());
         visitor.field("paysFeesInQuote", account.paysFeesInQuote ? 1 : 0);
         visitor.field("nonceFloorMs", account.nonces == null ? 0 : account.nonces.floorMs);
-        if (rules.since(RuleLevel.V0_9)) {
-            account.recentIds.write(visitor);
-        }
-        if (rules.since(RuleLevel.V0_10)) {
-            visitor.field("selfTradePrevention", account.selfTradePrevention.code());
-        }
+        account.recentIds.write(visitor);
+        visitor.field("selfTradePrevention", account.selfTradePrevention.code());
     }
 
     private void readAccount(final RecordReader in) {
@@ -136,32 +129,28 @@ final class LedgerRecords implements StatePart {
         account.maxOpenOrders = in.nextInt();
         account.maxOpenNotional = in.next();
         final long deadlineNs = in.next();
-        account.reportCount = in.since(RuleLevel.V0_8) ? in.next() : 0;
+        account.reportCount = in.next();
         require(Fees.isTier(account.feeTier) && account.tradeGroup >= 0 &&
             account.maxOpenOrders >= 0 && account.maxOpenNotional >= 0 && deadlineNs >= 0 &&
             account.reportCount >= 0 && account.block != null,
             "accountId=", accountId, " is out of order, or its settings are not possible");
         deadManTimers.set(account, deadlineNs);
-        if (in.since(RuleLevel.V0_8)) {
-            final long masterAccountId = in.next();
-            if (masterAccountId != 0) {
-                final Account master = ledger.account(masterAccountId);
-                require(master != null && master != account && master.master == master,
-                    "the master of accountId=", accountId, " is not possible");
-                account.join(master);
-            }
-            account.paysFeesInQuote = in.next() != 0;
+        final long masterAccountId = in.next();
+        if (masterAccountId != 0) {
+            final Account master = ledger.account(masterAccountId);
+            require(master != null && master != account && master.master == master,
+                "the master of accountId=", accountId, " is not possible");
+            account.join(master);
         }
-        final long nonceFloorMs = in.since(RuleLevel.V0_8) ? in.next() : 0;
+        account.paysFeesInQuote = in.next() != 0;
+        final long nonceFloorMs = in.next();
         if (nonceFloorMs != 0) {
             Nonces.windowOf(account).floorMs = nonceFloorMs;
         }
-        require(!in.since(RuleLevel.V0_9) || account.recentIds.restore(in.nextInt(), in.nextInt(), in.timestampNs),
+        require(account.recentIds.restore(in.nextInt(), in.nextInt(), in.timestampNs),
             "the recent ids of accountId=", accountId, " are not possible");
-        if (in.since(RuleLevel.V0_10)) {
-            account.selfTradePrevention = SelfTradePrevention.of(in.nextInt());
-            require(account.selfTradePrevention != null, "the self-trade prevention of accountId=", accountId, " is unknown");
-        }
+        account.selfTradePrevention = SelfTradePrevention.of(in.nextInt());
+        require(account.selfTradePrevention != null, "the self-trade prevention of accountId=", accountId, " is unknown");
     }
 
     private void writeBalances(final StateVisitor visitor) {

@@ -6,12 +6,10 @@ import static io.bourse.engine.RecordReader.require;
 final class MarketRecords implements StatePart {
     private final InstrumentTable instruments;
     private final Ledger ledger;
-    private final Rules rules;
 
-    MarketRecords(final InstrumentTable instruments, final Ledger ledger, final Rules rules) {
+    MarketRecords(final InstrumentTable instruments, final Ledger ledger) {
         this.instruments = instruments;
         this.ledger = ledger;
-        this.rules = rules;
     }
 
     @Override
@@ -95,10 +93,8 @@ final class MarketRecords implements StatePart {
         visitor.field("referenceSummedMs", instrument.reference.summedMs);
         visitor.field("referenceSumQuotient", instrument.reference.sumQuotient);
         visitor.field("referenceSumRemainder", instrument.reference.sumRemainder);
-        if (rules.since(RuleLevel.V0_9)) {
-            visitor.field("isUnused", instrument.isUnused ? 1 : 0);
-            visitor.field("tradeCount", instrument.tradeCount);
-        }
+        visitor.field("isUnused", instrument.isUnused ? 1 : 0);
+        visitor.field("tradeCount", instrument.tradeCount);
     }
 
     private void readInstrument(final RecordReader in) {
@@ -137,13 +133,9 @@ final class MarketRecords implements StatePart {
         require(instrument.instrumentId == instrumentId && instrument.state != null &&
             ledger.asset(instrument.baseAssetId) != null && ledger.asset(instrument.quoteAssetId) != null,
             "instrumentId=" + instrumentId + " is out of order, or its state or assets are not known");
-        if (in.since(RuleLevel.V0_8)) {
-            readStepsAndProtection(instrument, in);
-        } else {
-            instrument.reference.lastTicks = instrument.lastTradePriceTicks;
-        }
-        instrument.isUnused = in.since(RuleLevel.V0_9) && in.next() != 0;
-        instrument.tradeCount = in.since(RuleLevel.V0_9) ? in.next() : instrument.lastTradeId;
+        readStepsAndProtection(instrument, in);
+        instrument.isUnused = in.next() != 0;
+        instrument.tradeCount = in.next();
     }
 
     private void readStepsAndProtection(final Instrument instrument, final RecordReader in) {

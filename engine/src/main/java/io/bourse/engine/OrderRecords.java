@@ -12,16 +12,12 @@ final class OrderRecords implements StatePart {
     /** Maximum capacity reserved in advance, whatever number a snapshot announces. */
     private static final int RESERVED_MAX = 1 << 21;
 
-    /** Fields of the stored answer: status, executed quantity, executed quote amount and remaining quantity. */
-    private static final int ANSWER_FIELDS = 4;
-
     private final Ledger ledger;
     private final InstrumentTable instruments;
     private final OpenOrders orders;
     private final Expiries expiries;
     private final TriggeredStops triggered;
     private final Matcher matcher;
-    private final Rules rules;
     private final OrderSample sample;
     private long[] orderIds;
     /** Hidden quantity of the order that is being read. */
@@ -29,15 +25,14 @@ final class OrderRecords implements StatePart {
 
     OrderRecords(
         final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders, final Expiries expiries,
-        final TriggeredStops triggered, final Matcher matcher, final Rules rules) {
-        this.rules = rules;
+        final TriggeredStops triggered, final Matcher matcher, final OrderSample sample) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
         this.expiries = expiries;
         this.triggered = triggered;
         this.matcher = matcher;
-        sample = new OrderSample(orders, rules);
+        this.sample = sample;
     }
 
     @Override
@@ -46,7 +41,7 @@ final class OrderRecords implements StatePart {
             orders.firstNames.accept(visitor);
             return;
         }
-        final OrderWriter writer = new OrderWriter(orders, visitor, rules.since(RuleLevel.V0_9));
+        final OrderWriter writer = new OrderWriter(orders, visitor);
         for (final Instrument instrument : instruments.listed()) {
             writer.accept(instrument);
         }
@@ -98,12 +93,12 @@ final class OrderRecords implements StatePart {
         order.selfTradePrevention = SelfTradePrevention.of(in.nextInt());
         readNumbers(order, in);
         readClientOrderId(order, in);
-        order.prepaidOtherFeePpm = in.since(RuleLevel.V0_8) ? in.nextInt() : 0;
-        order.updatedNs = in.since(RuleLevel.V0_9) ? order.timestampNs + in.next() : 0;
+        order.prepaidOtherFeePpm = in.nextInt();
+        order.updatedNs = order.timestampNs + in.next();
         for (int slot = 0; slot < Labels.SLOTS; slot++) {
-            order.details.labels.set(slot, in.since(RuleLevel.V0_9) ? in.next() : 0);
+            order.details.labels.set(slot, in.next());
         }
-        final boolean hasFlags = in.since(RuleLevel.V0_10) && in.remainingFields() > 0;
+        final boolean hasFlags = in.remainingFields() > 0;
         order.details.flags = hasFlags ? in.nextInt() : 0;
         if (hasFlags && order.details.flags == 0) {
             throw new IllegalStateException("an order record has empty flags");
@@ -120,9 +115,6 @@ final class OrderRecords implements StatePart {
         }
         order.open = true;
         orders.register(order);
-        if (!in.since(RuleLevel.V0_8) && order.location == OrderLocation.PARKED && order.details.trailingDeltaBasisPoints != 0) {
-            followAnew(order);
-        }
         place(order);
         final int count = orders.count();
         if (count > orderIds.length) {
@@ -166,7 +158,7 @@ final class OrderRecords implements StatePart {
         order.details.quoteAmount = in.next();
         order.executedLots = in.next();
         order.executedQuote = in.next();
-        order.prepaidFeePpm = in.since(RuleLevel.V0_8) ? in.nextInt() : 0;
+        order.prepaidFeePpm = in.nextInt();
         order.preventedLots = in.next();
         order.remainingLots = in.next();
         order.details.displayLots = in.next();
@@ -188,20 +180,9 @@ final class OrderRecords implements StatePart {
     private void readClientOrderId(final Order order, final RecordReader in) {
         order.name(order.clientOrderId.set(in.next(), in.next(), in.next(), in.next()));
         order.content = in.next();
-        if (in.since(RuleLevel.V0_8)) {
-            order.details.listId = in.next();
-            order.details.listType = OrderListType.of(in.nextInt());
-        } else {
-            in.skip(ANSWER_FIELDS);
-        }
-        order.details.quoteSetId = in.since(RuleLevel.V0_8) ? in.nextInt() : 0;
-    }
-
-    /** Restarts a trailing take-profit from the last trade: in older formats it followed the opposite extreme. */
-    private static void followAnew(final Order order) {
-        if (order.orderType == OrderType.TAKE_PROFIT || order.orderType == OrderType.TAKE_PROFIT_LIMIT) {
-            TrailingStops.start(order);
-        }
+        order.details.listId = in.next();
+        order.details.listType = OrderListType.of(in.nextInt());
+        order.details.quoteSetId = in.nextInt();
     }
 
     /** Checks the list fields. Only orders of a list may have no reservation: another order has it, or they are pending. */

@@ -5,19 +5,17 @@ import io.bourse.engine.book.OrderBooks;
 
 /** Hashes the open orders of a round. They are chosen by their ids, because one account or level may hold most of them. */
 final class OrderSample implements OrderBooks.SlotListener {
-    private final StateHash hash = new StateHash();
+    private final StateHash hash;
     private final OpenOrders orders;
-    private final Rules rules;
-    private final OrderWriter withLabels;
-    private final OrderWriter withoutLabels;
+    private final OrderWriter writer;
     /** A sum does not depend on the order of the index. */
     private long sum;
 
-    OrderSample(final OpenOrders orders, final Rules rules) {
+    /** @param visitor passes the fields of an order on to the hash */
+    OrderSample(final OpenOrders orders, final StateHash hash, final StateVisitor visitor) {
+        this.hash = hash;
         this.orders = orders;
-        this.rules = rules;
-        withLabels = new OrderWriter(orders, hash, true);
-        withoutLabels = new OrderWriter(orders, hash, false);
+        writer = new OrderWriter(orders, visitor);
     }
 
     long hash(final long round) {
@@ -29,7 +27,6 @@ final class OrderSample implements OrderBooks.SlotListener {
     @Override
     public void onSlot(final int slot) {
         final Order order = orders.order(slot);
-        final OrderWriter writer = rules.since(RuleLevel.V0_9) ? withLabels : withoutLabels;
         hash.reset();
         writer.order(order);
         if (order.location == OrderLocation.RESTING) {

@@ -4,15 +4,13 @@ package io.bourse.engine;
 final class OrderWriter {
     private final OrderSearch search;
     private final StateVisitor visitor;
-    private final boolean hasLabels;
 
-    OrderWriter(final OpenOrders open, final StateVisitor visitor, final boolean hasLabels) {
+    OrderWriter(final OpenOrders open, final StateVisitor visitor) {
         search = new OrderSearch(open, order -> {
             order(order);
             return false;
         });
         this.visitor = visitor;
-        this.hasLabels = hasLabels;
     }
 
     /** The open orders of an instrument, see {@link RecordKind#ORDER}. */
@@ -60,11 +58,9 @@ final class OrderWriter {
         visitor.field("listType", order.details.listType == null ? 0 : order.details.listType.code());
         visitor.field("quoteSetId", order.details.quoteSetId);
         visitor.field("prepaidOtherFeePpm", order.prepaidOtherFeePpm);
-        if (hasLabels) {
-            visitor.field("updatedAfterNs", order.updatedNs() - order.timestampNs);
-            for (int slot = 0; slot < Labels.SLOTS; slot++) {
-                visitor.field("label", order.details.labels.get(slot));
-            }
+        visitor.field("updatedAfterNs", order.updatedNs() - order.timestampNs);
+        for (int slot = 0; slot < Labels.SLOTS; slot++) {
+            visitor.field("label", order.details.labels.get(slot));
         }
         if (order.flags() != 0) {
             visitor.field("flags", order.flags());

@@ -41,8 +41,6 @@ public enum RecordKind {
     /** A record of a part that was added through {@link Extensions}, by the id of the part, which is its first field. */
     EXTENSION(18);
 
-    /** An ended order; only up to format 3. */
-    static final int REMEMBERED_ORDER = 10;
     static final int CODE_COUNT = 19;
 
     private static final RecordKind[] BY_CODE = new RecordKind[CODE_COUNT];

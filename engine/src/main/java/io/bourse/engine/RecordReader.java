@@ -2,16 +2,11 @@ package io.bourse.engine;
 
 /** Reads the fields of snapshot records. Invalid values cause an IllegalStateException that describes them. */
 public final class RecordReader {
-    /** Release 0.4 has no level of rules, because its log is never replayed. */
-    private static final long FORMAT_OF_RELEASE_0_4 = 3;
-
     /** What the first record says, beginning with the number of records of each kind. */
     final long[] announced = new long[RecordKind.CODE_COUNT];
-    long formatVersion;
-    RuleLevel ruleLevel = RuleLevel.V0_8;
     long timestampNs;
     long usedTransferIdCount;
-    /** Highest ids, including those that were removed; 0 in formats without gaps. */
+    /** Highest ids, including those that were removed. */
     int lastAssetId;
     int lastInstrumentId;
 
@@ -22,20 +17,6 @@ public final class RecordReader {
     RecordReader(final StateSource source, final Ledger ledger) {
         this.source = source;
         this.ledger = ledger;
-    }
-
-    static boolean isKnown(final long version) {
-        for (final RuleLevel level : RuleLevel.values()) {
-            if (level.formatVersion == version) {
-                return true;
-            }
-        }
-        return version == FORMAT_OF_RELEASE_0_4;
-    }
-
-    /** Whether the records have the fields that came with a release. */
-    public boolean since(final RuleLevel release) {
-        return formatVersion >= release.formatVersion;
     }
 
     int nextRecord() {
@@ -61,13 +42,6 @@ public final class RecordReader {
         final Account account = ledger.account(accountId);
         require(account != null, "accountId=", accountId, " is not known");
         return account;
-    }
-
-    /** Skips fields of older formats that are no longer used. */
-    void skip(final int count) {
-        for (int i = 0; i < count; i++) {
-            source.nextField();
-        }
     }
 
     /** The number of fields that are not read yet. */

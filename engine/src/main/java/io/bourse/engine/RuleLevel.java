@@ -18,7 +18,7 @@ public enum RuleLevel {
 
     private static final RuleLevel[] ALL = values();
 
-    /** The format of the release's snapshots. It is written while its rules are in force, so that all members agree. */
+    /** The format of the release's snapshots. It is written while its rules are in force. */
     final long formatVersion;
     private final int code;
 
@@ -35,6 +35,15 @@ public enum RuleLevel {
     /** The rules of this release. */
     public static RuleLevel newest() {
         return ALL[ALL.length - 1];
+    }
+
+    static boolean isFormat(final long version) {
+        for (final RuleLevel level : ALL) {
+            if (level.formatVersion == version) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Stable code, as in snapshots; it rises with the level. */

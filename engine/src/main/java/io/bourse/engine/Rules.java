@@ -1,7 +1,7 @@
 package io.bourse.engine;
 
-/** The rules in force. The engine asks {@link #since} where releases differ. */
-final class Rules {
+/** The level of rules in force. {@link #since} is the only way to ask for it. */
+public final class Rules {
     RuleLevel level;
 
     Rules(final RuleLevel level) {
@@ -9,7 +9,7 @@ final class Rules {
     }
 
     /** Whether the rules that came with a level are in force. */
-    boolean since(final RuleLevel first) {
-        return level == first || level.code() > first.code();
+    public boolean since(final RuleLevel first) {
+        return level.code() >= first.code();
     }
 }

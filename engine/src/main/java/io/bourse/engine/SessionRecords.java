@@ -10,18 +10,16 @@ final class SessionRecords implements StatePart {
     private final QuoteSets quoteSets;
     private final Nonces nonces;
     private final Ledger ledger;
-    private final Rules rules;
 
     SessionRecords(
         final Gateways gateways, final BlockedSessions blockedSessions, final ClientSessions clientSessions,
-        final QuoteSets quoteSets, final Nonces nonces, final Ledger ledger, final Rules rules) {
+        final QuoteSets quoteSets, final Nonces nonces, final Ledger ledger) {
         this.gateways = gateways;
         this.blockedSessions = blockedSessions;
         this.clientSessions = clientSessions;
         this.quoteSets = quoteSets;
         this.nonces = nonces;
         this.ledger = ledger;
-        this.rules = rules;
     }
 
     @Override
@@ -88,12 +86,10 @@ final class SessionRecords implements StatePart {
         final int gatewayId = in.nextInt();
         require(gateways.indexOf(gatewayId) < 0 && gateways.insert(gatewayId, in.next(), in.next()),
             "gatewayId=" + gatewayId + " is there twice, or there are more gateways than the limit");
-        if (in.since(RuleLevel.V0_8)) {
-            final int index = gateways.indexOf(gatewayId);
-            gateways.closed(index, in.next() != 0);
-            gateways.orphansDueNs(index, in.next());
-            require(gateways.orphansDueNs(index) >= 0, "gatewayId=" + gatewayId + " has a negative time");
-        }
+        final int index = gateways.indexOf(gatewayId);
+        gateways.closed(index, in.next() != 0);
+        gateways.orphansDueNs(index, in.next());
+        require(gateways.orphansDueNs(index) >= 0, "gatewayId=" + gatewayId + " has a negative time");
     }
 
     private void writeBlockedSessions(final StateVisitor visitor) {
@@ -160,13 +156,9 @@ final class SessionRecords implements StatePart {
             visitor.field("lots", set.lots);
             visitor.field("fills", set.fills);
             visitor.field("isEnabled", set.isEnabled ? 1 : 0);
-            if (rules.since(RuleLevel.V0_9)) {
-                visitor.field("usedNs", set.usedNs);
-            }
-            if (rules.since(RuleLevel.V0_12)) {
-                visitor.field("maxNetLots", set.maxNetLots);
-                visitor.field("netLots", set.netLots);
-            }
+            visitor.field("usedNs", set.usedNs);
+            visitor.field("maxNetLots", set.maxNetLots);
+            visitor.field("netLots", set.netLots);
         }
     }
 
@@ -182,13 +174,11 @@ final class SessionRecords implements StatePart {
         set.lots = in.next();
         set.fills = in.next();
         set.isEnabled = in.next() != 0;
-        set.usedNs = in.since(RuleLevel.V0_9) ? in.next() : 0;
-        if (in.since(RuleLevel.V0_12)) {
-            set.maxNetLots = in.next();
-            set.netLots = in.next();
-            require(set.maxNetLots >= 0 && set.netLots != Long.MIN_VALUE, "a quote set of accountId=", account.accountId,
-                " has a net limit or sum that is not possible");
-        }
+        set.usedNs = in.next();
+        set.maxNetLots = in.next();
+        set.netLots = in.next();
+        require(set.maxNetLots >= 0 && set.netLots != Long.MIN_VALUE, "a quote set of accountId=", account.accountId,
+            " has a net limit or sum that is not possible");
         require(quoteSetId >= 1 && set.windowNs >= 1 && set.windowNs <= QuoteSets.WINDOW_MAX_NS && set.maxLots >= 0 &&
             set.maxFills >= 0 && set.startNs >= 0 && set.startNs <= in.timestampNs && set.lots >= 0 && set.fills >= 0 &&
             set.usedNs >= 0 && set.usedNs <= in.timestampNs,

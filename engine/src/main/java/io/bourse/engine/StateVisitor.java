@@ -5,6 +5,6 @@ public interface StateVisitor {
     /** Starts a record of this kind; its fields follow. */
     void record(RecordKind kind);
 
-    /** The next field of the record. The name is only for humans; the format is defined by the order and number of fields. */
+    /** The next field of the record. Names are not stored: the format is defined by the order and number of fields. */
     void field(String name, long value);
 }

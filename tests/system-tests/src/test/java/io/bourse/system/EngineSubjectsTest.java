@@ -57,8 +57,9 @@ final class EngineSubjectsTest {
             VALUES, STATE, MONEY, ORDERS),
         /** The traversal of the state. */
         SNAPSHOTS("""
-            BookReader EngineState ExtensionRecords HashedRecords HeaderRecord LedgerRecords MarketRecords OrderRecords
-            OrderSample OrderWriter RecordReader Sampling SessionRecords StateDump StateHash StatePart TransferRecords""",
+            BookReader EarlierFormat EarlierRecords EngineState ExtensionRecords HeaderRecord LedgerRecords MarketRecords
+            OrderRecords OrderSample OrderWriter RecordReader Sampling SessionRecords StateDump StateHash StatePart
+            TransferRecords""",
             VALUES, STATE, MONEY, ORDERS, SESSIONS),
         /** The public commands and the cycle around them. */
         COMMANDS("""
