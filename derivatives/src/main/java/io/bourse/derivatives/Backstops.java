@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The backstop makers: accounts that have offered to take liquidated lots up to a cap, so that nobody is deleveraged. */
-final class Backstops {
+class Backstops {
     /** This bounds the work of a step of a liquidation. */
     static final int PER_MARKET_MAX = 16;
 
@@ -47,14 +47,17 @@ final class Backstops {
             final Position weakest = Collections.min(market.backstops,
                 Comparator.comparingLong(it -> funded(it, it.backstopMax)));
             final long weakestAmount = funded(weakest, weakest.backstopMax);
-            final boolean keepsPlace = market.since012() && weakestAmount >= market.terms.get(Term.IMPACT_AMOUNT);
-            if (keepsPlace || funded(present, notionalMax) <= weakestAmount) {
+            if (!isToken(market, weakestAmount) || funded(present, notionalMax) <= weakestAmount) {
                 return RejectReason.LIMIT_REACHED;
             }
             set(weakest, 0);
         }
         set(positions.open(account, market), notionalMax);
         return null;
+    }
+
+    boolean isToken(final Market market, final long fundedAmount) {
+        return fundedAmount < market.terms.get(Term.IMPACT_AMOUNT);
     }
 
     /** Hands up to this many lots to the first maker that can hold some, and returns whether there was one. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Keeps money from leaving an asset while a loss in it has found no payer. */
-final class Deficits {
+class Deficits {
     private final Engine engine;
     private final Positions positions;
     private final Watch watch;
@@ -24,11 +24,7 @@ final class Deficits {
 
     /** Whether negative equity that no fund covers waits for its liquidation, or due work has yet to find out. */
     boolean awaitsLiquidation(final int assetId) {
-        return markets(assetId).anyMatch(market -> isUncovered(market) || market.since011() && isUnderReview(market));
-    }
-
-    private boolean isUncovered(final Market market) {
-        return market.since012() ? market.isUncovered() : watch.hasBankrupt(market.assetId());
+        return markets(assetId).anyMatch(market -> market.isUncovered() || isUnderReview(market));
     }
 
     /** The markets of an asset whose deficits are shared. */

@@ -3,7 +3,7 @@ package io.bourse.derivatives;
 import io.bourse.engine.MarginOperations;
 
 /** Closes lots that neither the book nor the fund takes against opposite holders, one bounded step at a time. */
-final class Deleveraging {
+class Deleveraging {
     private final MarginOperations engine;
     private final ForcedFills forced;
 
@@ -42,7 +42,7 @@ final class Deleveraging {
     private void closeAgainstFirst(
         final Ranking ranking, final Position position, final long wantedLots, final long wantedTicks) {
         final Position holder = ranking.candidates.first();
-        final long priceTicks = position.market.since012() ? withinGain(holder, position, wantedTicks) : wantedTicks;
+        final long priceTicks = withinGain(holder, position, wantedTicks);
         final long lots = Math.min(wantedLots, Math.abs(holder.lots));
         if (Math.min(holder.margin.equity(), holder.equityAfter(Long.signum(position.lots) * lots, priceTicks)) < 0) {
             ranking.candidates.remove(holder.rankEntry);
@@ -61,9 +61,9 @@ final class Deleveraging {
      * A holder pays at most its unrealised profit, or the gap if it has held its lots since the debtor was safe. A newcomer
      * therefore keeps its principal, and the fund bears the rest.
      */
-    private static long withinGain(final Position holder, final Position debtor, final long wantedTicks) {
+    long withinGain(final Position holder, final Position debtor, final long wantedTicks) {
         final long gapTicks = holder.filledNs <= debtor.safeNs() ? debtor.recentLossTicks() : 0;
-        final long gainTicks = Math.max(gapTicks, holder.profit() / (Math.abs(holder.lots) * holder.market.unit));
+        final long gainTicks = Math.max(gapTicks, holder.profitTicks());
         return holder.better(wantedTicks, holder.worseBy(holder.market.markTicks(), gainTicks));
     }
 
@@ -72,9 +72,13 @@ final class Deleveraging {
         if (!position.isFund()) {
             forced.hand(position, market.fund, lots, priceTicks);
         }
-        if (market.fund.margin.equity() < 0 || !market.since011()) {
+        if (needsOperator(market)) {
             market.awaitsOperator = true;
             engine.halt(market.instrument);
         }
+    }
+
+    boolean needsOperator(final Market market) {
+        return market.fund.margin.equity() < 0;
     }
 }

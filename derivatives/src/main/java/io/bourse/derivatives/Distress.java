@@ -13,7 +13,7 @@ final class Distress {
     long secondEndNs;
     long closedAmount;
     boolean isWaiting;
-    /** If a stale position shielded it under the rules of 0.10, the equity down to which that still holds. */
+    /** The equity down to which a shield from before an upgrade still holds. Only {@link EarlierRules} grants one. */
     long reprieveEquity;
 
     void begin() {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks fills by booking them, and keeps what is needed to take them back. */
-final class FillTrials {
+class FillTrials {
     /** An order is margined at its limit and a position at the mark, so a fill may lack this part of the initial margin. */
     private static final int SHORTFALL_DIVISOR = 100;
 
@@ -77,7 +77,7 @@ final class FillTrials {
         numbers.pushLong(position.market.openInterestLots);
     }
 
-    private static CloseReason reduce(final Position position, final long lots, final long priceTicks, final long fee) {
+    private CloseReason reduce(final Position position, final long lots, final long priceTicks, final long fee) {
         final Margin margin = position.margin;
         final long equityBefore = margin.equity();
         final long maintenanceBefore = margin.maintenance();
@@ -95,12 +95,16 @@ final class FillTrials {
         if (spendsDoubtfulProfit) {
             return CloseReason.INSUFFICIENT_MARGIN;
         }
-        // The closed lots of an isolated position take their share of its margin, so only rounding changes the ratio of the rest.
-        final long rounding = position.isIsolated() && position.market.since012() ? 1 : 0;
+        final long rounding = rounding(position);
         final boolean isNoLessSafe = equity >= 0 &&
             !Wide.isLess(equity + 2 * rounding, maintenanceBefore, equityBefore, Math.max(0, maintenance - rounding));
         final boolean drainsStaleMargin = isFarFromMark && unleveraged > 0;
         return equity >= maintenance && !drainsStaleMargin || isNoLessSafe ? null : CloseReason.INSUFFICIENT_MARGIN;
+    }
+
+    /** The closed lots of an isolated position take their share of its margin, so only rounding changes the rest's ratio. */
+    long rounding(final Position position) {
+        return position.isIsolated() ? 1 : 0;
     }
 
     private CloseReason enlarge(final Position position, final long lots, final long priceTicks, final long fee) {
@@ -113,16 +117,15 @@ final class FillTrials {
         if (lacksOwnMargin) {
             return CloseReason.INSUFFICIENT_MARGIN;
         }
-        final boolean drainsStaleWallet = position.market.since012() && position.isIsolated() &&
-            position.wallet.hasStalePrices() && position.wallet.surplus() < 0;
-        if (drainsStaleWallet) {
-            return CloseReason.STALE_INDEX;
-        }
-        return position.market.since011() ? checkEnlarged(position) : null;
+        return drainsStaleWallet(position) ? CloseReason.STALE_INDEX : checkEnlarged(position);
+    }
+
+    boolean drainsStaleWallet(final Position position) {
+        return position.isIsolated() && position.wallet.hasStalePrices() && position.wallet.surplus() < 0;
     }
 
     /** The check at entry is not enough: limits can be far from the mark, and prices and terms change while an order rests. */
-    private CloseReason checkEnlarged(final Position position) {
+    CloseReason checkEnlarged(final Position position) {
         final Market market = position.market;
         if (market.isReduceOnly || position.lacksIsolation()) {
             return CloseReason.POSITION_LIMIT;

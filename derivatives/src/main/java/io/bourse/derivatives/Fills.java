@@ -27,9 +27,7 @@ final class Fills {
         position.hasNewFill = true;
         final boolean isContinued = sign == Long.signum(position.lots);
         remember(position, isContinued ? position.spent + fee - profit : openingFee(position, lots, fee));
-        if (position.market.since011()) {
-            position.realised = Math.clamp(position.realised + profit, -Terms.VALUE_MAX, Terms.VALUE_MAX);
-        }
+        position.realised = Math.clamp(position.realised + profit, -Terms.VALUE_MAX, Terms.VALUE_MAX);
         journal.onFill(cause, position, orderId, lots, priceTicks, profit, fee);
         if (position.lots == 0) {
             position.realised = 0;
@@ -108,9 +106,7 @@ final class Fills {
     private static void open(final Position position, final long lots, final long priceTicks, final long fee) {
         final long value = lots * priceTicks * position.market.unit;
         if (sharesMoney(position)) {
-            // A sale below the mark opens a short that is larger than its price says.
-            final long notional = Math.abs(value) +
-                (lots < 0 && position.market.since011() ? position.openLoss(lots, priceTicks) : 0);
+            final long notional = position.openedNotional(lots, priceTicks);
             moveToIsolated(position, Math.ceilDiv(notional, position.leverage) + position.openLoss(lots, priceTicks) + fee);
         }
         position.margin.balance -= fee;
@@ -133,10 +129,8 @@ final class Fills {
     }
 
     private void remember(final Position position, final long spent) {
-        if (position.market.since011()) {
-            position.filledNs = engine.timestampNs();
-            position.spent = Math.clamp(spent, -Terms.VALUE_MAX, Terms.VALUE_MAX);
-        }
+        position.filledNs = engine.timestampNs();
+        position.spent = Math.clamp(spent, -Terms.VALUE_MAX, Terms.VALUE_MAX);
     }
 
     private void onSideChanged(final Position position, final int formerSign) {

@@ -6,7 +6,7 @@ import io.bourse.engine.OrderFlags;
 import io.bourse.engine.Trade;
 
 /** Closes lots without their owner, in the book or against another position, and counts the work that this takes. */
-final class ForcedFills {
+class ForcedFills {
     /** The work of the current step, in units of which one is about the cost of a trade. */
     int cost;
 
@@ -34,10 +34,8 @@ final class ForcedFills {
         final int costBefore = cost;
         final long tradedLots = orders.force(position.account(), position.market.instrument, position.closingSide(), limitTicks,
             lots);
-        if (position.market.since011()) {
-            // Makers that expire are work too.
-            cost = Math.max(cost, costBefore + (int) (orderCount - engine.openOrderCount()));
-        }
+        // Makers that expire are work too.
+        cost = Math.max(cost, costBefore + (int) (orderCount - engine.openOrderCount()));
         return tradedLots;
     }
 
@@ -61,7 +59,7 @@ final class ForcedFills {
         final long closingId = report(PositionChange.Cause.TAKEOVER, position, -signedLots, priceTicks);
         close(PositionChange.Cause.TAKEOVER, position, closingId, lots, priceTicks);
         if (receiver.isFund()) {
-            InsuranceFund.onTakeover(position.market, signedLots);
+            position.market.insurance.onTakeover(position.market, signedLots);
         }
         final long receivingId = report(cause, receiver, signedLots, priceTicks);
         fills.execute(cause, receiver, receivingId, signedLots, priceTicks, 0);
@@ -70,30 +68,29 @@ final class ForcedFills {
     /** Closes a position of a delisted market. Its part of a deficit must not be left to the other markets of its wallet. */
     void settle(final Position position) {
         final Market market = position.market;
-        if (market.since011() && position.margin.equity() < 0) {
-            position.margin.beginDistress();
-            insure(position, -position.equityShare());
-        }
+        insureDeficit(position);
         final long lots = position.lots;
         final long orderId = report(PositionChange.Cause.SETTLEMENT, position, -lots, market.markTicks());
         fills.execute(PositionChange.Cause.SETTLEMENT, position, orderId, -lots, market.markTicks(), 0);
         fills.execute(PositionChange.Cause.INSURANCE, market.fund, 0, lots, market.markTicks(), 0);
     }
 
-    void cancelOrders(final Position position) {
-        if (position.orderCount == 0) {
-            return;
-        }
-        if (position.market.since011()) {
-            cost += orders.cancelUnprotective(position.account(), position.market.instrument);
-        } else {
-            cost += orders.cancelAll(position.account(), position.market.instrument);
+    void insureDeficit(final Position position) {
+        if (position.margin.equity() < 0) {
+            position.margin.beginDistress();
+            insure(position, -position.equityShare());
         }
     }
 
-    /** Gives a customer an order for a fill outside the book, and returns its id; 0 for the fund and under the rules of 0.10. */
-    private long report(final PositionChange.Cause cause, final Position position, final long lots, final long priceTicks) {
-        if (position.isFund() || !position.market.since011()) {
+    void cancelOrders(final Position position) {
+        if (position.orderCount != 0) {
+            cost += orders.cancelUnprotective(position.account(), position.market.instrument);
+        }
+    }
+
+    /** Gives a customer an order for a fill outside the book, and returns its id; 0 for the fund. */
+    long report(final PositionChange.Cause cause, final Position position, final long lots, final long priceTicks) {
+        if (position.isFund()) {
             return 0;
         }
         final int flags = cause == PositionChange.Cause.INSURANCE ? 0 : OrderFlags.REDUCE_ONLY;

@@ -5,7 +5,7 @@ import io.bourse.engine.book.Side;
 import java.util.concurrent.TimeUnit;
 
 /** The premium samples and the funding rounds of a market. */
-final class Funding {
+class Funding {
     /** Rates are multiples of the inverse of this. */
     static final long RATE_SCALE = 100_000_000;
     /** Premiums have two more digits, so that the rate is cut only once. */
@@ -46,9 +46,12 @@ final class Funding {
         round++;
         rate = nextRate(market, nextRoundNs);
         markTicks = market.markTicks();
-        final boolean isFundExempt = market.since011() && Long.signum(market.fund.lots) * rate > 0;
-        unpaidRate = isFundExempt ? Long.signum(rate) * Wide.ceil(Math.abs(rate), Math.abs(market.fund.lots),
-            market.openInterestLots) : 0;
+        unpaidRate = isFundExempt(market) ?
+            Long.signum(rate) * Wide.ceil(Math.abs(rate), Math.abs(market.fund.lots), market.openInterestLots) : 0;
+    }
+
+    boolean isFundExempt(final Market market) {
+        return Long.signum(market.fund.lots) * rate > 0;
     }
 
     /** The fund has not chosen its position, and traders can set the rate of a thin market. So the fund never pays. */
@@ -73,16 +76,12 @@ final class Funding {
 
     /** The rate of the next round, if the market stays open at its mean premium. As at Vega, only open time is charged. */
     long nextRate(final Market market, final long nowNs) {
-        final long fullRate = fullRate(market.terms);
-        if (!market.since011()) {
-            return fullRate;
-        }
         final long fullCount = intervalNs(market.terms) / SAMPLE_NS;
         final long comingCount = Math.ceilDiv(Math.max(0, nextRoundNs - nowNs), SAMPLE_NS);
-        return fullRate * Math.min(fullCount, sampleCount + comingCount) / fullCount;
+        return fullRate(market.terms) * Math.min(fullCount, sampleCount + comingCount) / fullCount;
     }
 
-    private long fullRate(final Terms terms) {
+    long fullRate(final Terms terms) {
         if (sampleCount == 0) {
             return 0;
         }

@@ -10,7 +10,7 @@ import io.bourse.engine.book.Side;
 import java.math.BigInteger;
 
 /** Finds the mean price of trading the impact amount. Like dYdX, it counts only orders whose owners could pay for a fill. */
-final class ImpactPrices {
+class ImpactPrices {
     /** The most price levels of one side that count towards an impact price. */
     private static final int IMPACT_LEVELS_MAX = 100;
     /** The most orders of one side that count towards an impact price. */
@@ -44,7 +44,7 @@ final class ImpactPrices {
         for (int i = 0; i < IMPACT_LEVELS_MAX && level != OrderBook.NONE; i++) {
             final long perLot = book.priceTicks(level) * market.unit;
             final long wantedLots = Math.ceilDiv(left, perLot);
-            final long levelLots = market.since011() ? rehearseLevel(market, level, wantedLots) : book.totalLots(level);
+            final long levelLots = rehearseLevel(market, level, wantedLots);
             if (levelLots >= wantedLots) {
                 final BigInteger atImpact = big(amount).multiply(big(book.priceTicks(level)));
                 final BigInteger atIndex = big(lots).multiply(big(perLot)).add(big(left)).multiply(big(market.prices.indexTicks));
@@ -59,7 +59,7 @@ final class ImpactPrices {
     }
 
     /** Returns the lots that the level would trade. */
-    private long rehearseLevel(final Market market, final int level, final long wantedLots) {
+    long rehearseLevel(final Market market, final int level, final long wantedLots) {
         long fundedLots = 0;
         int slot = market.book().firstOrder(level);
         for (; slot != OrderBook.NONE && fundedLots < wantedLots && ordersLeft > 0; slot = market.book().nextOrder(slot)) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /** The last observation of each source of a market, and the index on which they agree. Prices are ticks. */
-final class IndexSources {
+class IndexSources {
     /** The results of {@link #index} that are no price. */
     static final long TOO_FEW = 0;
     static final long DISPUTED = -1;
@@ -27,9 +27,7 @@ final class IndexSources {
             return TOO_FEW;
         }
         final long doubledMedian = sorted[(count - 1) / 2] + sorted[count / 2];
-        // Sources that round to neighbouring ticks agree, however coarse the ticks are.
-        final long doubledTolerance = Math.max(market.since011() ? 1 : 0,
-            market.safeguards.distanceTicks(Safeguard.INDEX_TOLERANCE_BASIS_POINTS, doubledMedian));
+        final long doubledTolerance = doubledTolerance(market, doubledMedian);
         long sum = 0;
         long weight = 0;
         int nearCount = 0;
@@ -41,9 +39,15 @@ final class IndexSources {
             }
         }
         final long index = count - nearCount > 1 ? Wide.nearest(doubledMedian, 1, 2) : Wide.nearest(sum, 1, weight);
-        if (!market.since012()) {
-            return isConfirmedAsRelease011(market, index, nearCount) ? index : DISPUTED;
-        }
+        return confirm(market, index, count, nearCount);
+    }
+
+    /** Sources that round to neighbouring ticks agree, however coarse the ticks are. */
+    long doubledTolerance(final Market market, final long doubledMedian) {
+        return Math.max(1, market.safeguards.distanceTicks(Safeguard.INDEX_TOLERANCE_BASIS_POINTS, doubledMedian));
+    }
+
+    long confirm(final Market market, final long index, final int count, final int nearCount) {
         if (count == 1) {
             return isJump(market, market.prices.indexTicks, index, 1) ? DISPUTED : index;
         }
@@ -59,8 +63,9 @@ final class IndexSources {
         return isSplit && (index == last || last == 0) ? DISPUTED : index;
     }
 
-    private static boolean isConfirmedAsRelease011(final Market market, final long index, final int nearCount) {
-        return !market.since011() || nearCount > 1 || nearCount == 1 && !isJump(market, market.prices.indexTicks, index, 1);
+    /** Reports count for 10 seconds, which must not make a moment of nonsense last. */
+    void forget(final Market market) {
+        Arrays.fill(ticks, 0);
     }
 
     boolean isFresh(final Terms terms, final int source, final long nowNs) {
@@ -79,7 +84,7 @@ final class IndexSources {
         return count;
     }
 
-    private static boolean isJump(final Market market, final long last, final long index, final int factor) {
+    static boolean isJump(final Market market, final long last, final long index, final int factor) {
         final boolean isLimited = last != 0 && market.safeguards.get(Safeguard.INDEX_JUMP_BASIS_POINTS) != 0;
         return isLimited && Math.abs(index - last) > factor * Math.max(1,
             market.safeguards.distanceTicks(Safeguard.INDEX_JUMP_BASIS_POINTS, last));

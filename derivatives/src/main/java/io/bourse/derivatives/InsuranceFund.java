@@ -1,10 +1,7 @@
 package io.bourse.derivatives;
 
 /** What the insurance fund of a market can take over, and how it sells. */
-final class InsuranceFund {
-    private InsuranceFund() {
-    }
-
+class InsuranceFund {
     /** The lots of a position for which the fund has room. */
     static long roomLots(final Position position) {
         final Position fund = position.market.fund;
@@ -18,10 +15,10 @@ final class InsuranceFund {
     }
 
     /** Notes the index at which it is about to take over signed lots. */
-    static void onTakeover(final Market market, final long signedLots) {
+    void onTakeover(final Market market, final long signedLots) {
         final long heldLots = Long.signum(signedLots) * market.fund.lots;
         final long totalLots = heldLots + Math.abs(signedLots);
-        if (!market.since012() || totalLots <= 0) {
+        if (totalLots <= 0) {
             return;
         }
         final long indexTicks = market.prices.indexTicks;
@@ -31,48 +28,33 @@ final class InsuranceFund {
     }
 
     /** The worst price in the book down to which the fund pays for a liquidation that it cannot take over. */
-    static long insuredSaleTicks(final Position position, final long takeoverTicks) {
-        final Market market = position.market;
-        final long distanceTicks = Math.abs(market.markTicks() - takeoverTicks);
-        if (!market.since012()) {
-            return worstTicksAsRelease011(position, distanceTicks);
-        }
-        return worstTicks(position, Math.max(market.discountTicks(), position.recentLossTicks()));
+    long insuredSaleTicks(final Position position) {
+        return worstTicks(position, Math.max(position.market.discountTicks(), position.recentLossTicks()));
     }
 
     /**
      * The fund gives away what is left of its discount, and beyond that only as much as the index has moved against its lots
      * since it got them. Traders cannot move the index, so they cannot make the fund sell at a loss.
      */
-    private static long ownSaleTicks(final Market market) {
+    long ownSaleTicks(final Market market) {
         final Position fund = market.fund;
-        final long profitTicks = fund.profit() / (Math.abs(fund.lots) * market.unit);
-        if (!market.since012()) {
-            return worstTicksAsRelease011(fund, Math.abs(profitTicks));
-        }
         if (market.fundIndexTicks == 0) {
             market.fundIndexTicks = market.prices.indexTicks;
         }
         final long movedTicks = Long.signum(fund.lots) * (market.fundIndexTicks - market.prices.indexTicks);
-        return worstTicks(fund, Math.max(Math.min(profitTicks, market.discountTicks()), movedTicks));
+        return worstTicks(fund, Math.max(Math.min(fund.profitTicks(), market.discountTicks()), movedTicks));
     }
 
-    private static long worstTicksAsRelease011(final Position position, final long entryDistanceTicks) {
-        final MarkPrice prices = position.market.prices;
-        return worstTicks(position, Math.max(entryDistanceTicks, prices.recent.adverseTicks(position.lots, prices.indexTicks)));
-    }
-
-    private static long worstTicks(final Position position, final long movedTicks) {
+    static long worstTicks(final Position position, final long movedTicks) {
         final Market market = position.market;
         final long usualTicks = market.markTicks() * market.terms.get(Term.FUND_SALE_BASIS_POINTS) / Wide.BASIS_POINTS;
 
-        final long rangeTicks = market.since011() ?
-            market.safeguards.distanceTicks(Safeguard.FUND_RANGE_BASIS_POINTS, market.markTicks()) : 0;
+        final long rangeTicks = market.safeguards.distanceTicks(Safeguard.FUND_RANGE_BASIS_POINTS, market.markTicks());
         return position.worseBy(market.markTicks(), Math.max(usualTicks, Math.min(movedTicks, rangeTicks)));
     }
 
     /** Offers a part of its position, but never at a price that would leave it in deficit. */
-    static void sell(final Market market, final ForcedFills forced) {
+    void sell(final Market market, final ForcedFills forced) {
         final Position fund = market.fund;
         if (Liquidations.candidate(fund.margin) == null || fund.margin.isUnsafe()) {
             return;

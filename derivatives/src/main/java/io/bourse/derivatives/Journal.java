@@ -1,7 +1,7 @@
 package io.bourse.derivatives;
 
 /** Reports the entries of the futures ledger. */
-final class Journal {
+class Journal {
     private final PositionChange change = new PositionChange();
     private final PerpetualListener listener;
 
@@ -56,13 +56,13 @@ final class Journal {
         change.fee = 0;
     }
 
-    private void publish(final Position position) {
+    void publish(final Position position) {
         change.instrumentId = position.market.instrumentId;
         change.isolatedBalance = position.isIsolated() ? position.margin.balance : 0;
         change.lots = position.lots;
         change.cost = position.cost;
         change.realised = position.realised;
-        change.breakEvenValue = position.market.since011() ? position.breakEvenValue() : position.cost;
+        change.breakEvenValue = position.breakEvenValue();
         change.markTicks = position.market.markTicks();
         change.maintenance = position.maintenance();
         change.leverage = position.leverage;

@@ -1,34 +1,30 @@
 package io.bourse.derivatives;
 
-import io.bourse.engine.MarginOperations;
 import io.bourse.engine.book.OrderBook;
 
 /**
  * Closes unsafe positions through the book, the insurance fund, backstop makers and deleveraging, in that order. Each step starts
  * from the state as it is, so a liquidation can stop and go on between any two commands.
  */
-final class Liquidations {
+class Liquidations {
     /** The cost of a step in units of due work, of which one is about the cost of a trade. */
     private static final int STEP_COST = 4;
 
-    private final MarginOperations engine;
     private final ForcedFills forced;
     private final Backstops backstops;
     private final Deleveraging deleveraging;
 
-    Liquidations(final MarginOperations engine, final ForcedFills forced, final Backstops backstops) {
-        this.engine = engine;
+    Liquidations(final ForcedFills forced, final Backstops backstops, final Deleveraging deleveraging) {
         this.forced = forced;
         this.backstops = backstops;
-        deleveraging = new Deleveraging(engine, forced);
+        this.deleveraging = deleveraging;
     }
 
     /** The position to liquidate next; null if the margin must wait for fresh prices or an open market. */
     static Position candidate(final Margin margin) {
         Position largest = null;
         for (Position it = margin.first(); it != null; it = margin.after(it)) {
-            final boolean mustWait = it.market.since011() ? it.market.awaitsFirstIndex() : margin.hasStalePrices();
-            if (it.market.liquidates(margin) && !mustWait && (largest == null || it.maintenance() > largest.maintenance())) {
+            if (it.market.liquidates(margin) && (largest == null || it.maintenance() > largest.maintenance())) {
                 largest = it;
             }
         }
@@ -47,16 +43,12 @@ final class Liquidations {
                 forced.cancelOrders(it);
             }
         }
-        if (position.market.since011()) {
-            liquidatePaced(position, budget, nowNs);
-        } else {
-            liquidateAsRelease010(position, budget);
-        }
+        liquidate(position, budget, nowNs);
         return forced.cost;
     }
 
     /** A solvent margin loses only the excess of a bracket, and a limited amount in each second. */
-    private void liquidatePaced(final Position position, final int budget, final long nowNs) {
+    void liquidate(final Position position, final int budget, final long nowNs) {
         final Market market = position.market;
         position.margin.beginDistress();
         final Distress distress = position.margin.distress;
@@ -78,20 +70,17 @@ final class Liquidations {
     /** Takes the first way that is open, from the best for the customers to the worst. */
     private void close(final Position position, final long lots, final boolean mayWait, final int budget) {
         final Market market = position.market;
-        final long markTicks = market.markTicks();
-        final long bankruptcyTicks = position.bankruptcyTicks();
-        final long guaranteedTicks = position.better(bankruptcyTicks, position.worseBy(markTicks, market.slippageTicks()));
-        final long takeoverTicks = position.better(bankruptcyTicks, position.worseBy(markTicks, market.discountTicks()));
+        final long guaranteedTicks = position.guaranteedTicks();
+        final long takeoverTicks = position.takeoverTicks();
         // The fund can pay the difference between the guaranteed price and this one.
         final long insuredTicks = position.worseBy(guaranteedTicks,
             Math.max(0, market.fund.margin.equity()) / (lots * market.unit));
-        final long saleTicks = position.better(insuredTicks, InsuranceFund.insuredSaleTicks(position, takeoverTicks));
+        final long saleTicks = position.better(insuredTicks, market.insurance.insuredSaleTicks(position));
         final boolean isSolvent = position.margin.equity() >= 0;
         final boolean isAffordable = InsuranceFund.affords(position, lots, takeoverTicks);
         final long roomLots = InsuranceFund.roomLots(position);
-        forced.prepare(bankruptcyTicks, guaranteedTicks);
-        // An order with a worse price than a takeover comes after the fund and the backstop makers, but it ends the waiting.
-        final long firstTicks = market.since012() ? takeoverTicks : guaranteedTicks;
+        forced.prepare(position.bankruptcyTicks(), guaranteedTicks);
+        final long firstTicks = firstOfferTicks(position);
         if (meetsOrder(position, firstTicks)) {
             forced.offer(position, firstTicks, lots);
         } else if (isSolvent && mayWait && !meetsOrder(position, guaranteedTicks)) {
@@ -99,10 +88,20 @@ final class Liquidations {
         } else if (isAffordable && roomLots > 0) {
             forced.hand(position, market.fund, Math.min(lots, roomLots), takeoverTicks);
         } else {
-            final long lastTicks = market.since012() ? position.worse(saleTicks, guaranteedTicks) : saleTicks;
-            closeBeyondFund(position, lots, lastTicks, isSolvent ? takeoverTicks : position.better(markTicks, insuredTicks),
-                isAffordable && mayWait, budget);
+            final long deleveragingTicks = isSolvent ? takeoverTicks : position.better(market.markTicks(), insuredTicks);
+            final long lastTicks = lastOfferTicks(position, saleTicks);
+            closeBeyondFund(position, lots, lastTicks, deleveragingTicks, isAffordable && mayWait, budget);
         }
+    }
+
+    /** An order with a worse price than a takeover comes after the fund and the backstop makers, but it ends the waiting. */
+    long firstOfferTicks(final Position position) {
+        return position.takeoverTicks();
+    }
+
+    /** The book is then tried down to the guaranteed price, or further if the fund pays for that. */
+    long lastOfferTicks(final Position position, final long saleTicks) {
+        return position.worse(saleTicks, position.guaranteedTicks());
     }
 
     /** Backstop makers get the fund's discount, but never cost the fund more than a sale in the book may. */
@@ -125,23 +124,5 @@ final class Liquidations {
 
     static boolean meetsOrder(final Position position, final long limitTicks) {
         return position.market.book().firstWithin(position.closingSide().opposite(), limitTicks) != OrderBook.NONE;
-    }
-
-    private void liquidateAsRelease010(final Position position, final int budget) {
-        final long bankruptcyTicks = position.bankruptcyTicks();
-        final long lots = position.excessLots();
-        final long limitTicks = position.better(bankruptcyTicks,
-            engine.rangeEnd(position.market.instrument, position.closingSide()));
-        forced.prepare(bankruptcyTicks, bankruptcyTicks);
-        final long tradedLots = position.margin.equity() > 0 ? forced.offer(position, limitTicks, lots) : 0;
-        if (tradedLots == lots || !position.margin.isUnsafe()) {
-            return;
-        }
-        final long heldLots = Math.abs(position.lots);
-        if (heldLots <= InsuranceFund.roomLots(position) && InsuranceFund.affords(position, heldLots, bankruptcyTicks)) {
-            forced.hand(position, position.market.fund, heldLots, bankruptcyTicks);
-        } else if (tradedLots == 0) {
-            deleveraging.step(position, heldLots, bankruptcyTicks, budget);
-        }
     }
 }

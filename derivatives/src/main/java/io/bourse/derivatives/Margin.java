@@ -84,23 +84,6 @@ final class Margin {
         }
     }
 
-    /** Keeps the upgrade from liquidating it. Losing half of its equity ends that, so the fund's risk stays bounded. */
-    void beginReprieve() {
-        beginDistress();
-        distress.reprieveEquity = equity() - Math.abs(equity()) / 2;
-    }
-
-    /** A reprieve that has ended does not come back. */
-    void reviewReprieve() {
-        if (isReprieved() && (equity() < distress.reprieveEquity || !hasStalePrices())) {
-            distress.reprieveEquity = Distress.NO_REPRIEVE;
-        }
-    }
-
-    boolean isReprieved() {
-        return isDistressed() && distress.reprieveEquity != Distress.NO_REPRIEVE;
-    }
-
     long recentLoss() {
         long sum = 0;
         for (Position it = first(); it != null; it = after(it)) {
@@ -113,7 +96,7 @@ final class Margin {
     long firmEquity() {
         long equity = balance;
         for (Position it = first(); it != null; it = after(it)) {
-            equity += it.profit() - it.owedFunding() - (it.market.since011() ? it.doubtful() : 0);
+            equity += it.profit() - it.owedFunding() - it.doubtful();
         }
         return equity;
     }

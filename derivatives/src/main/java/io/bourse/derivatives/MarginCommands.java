@@ -8,7 +8,7 @@ import io.bourse.engine.RejectReason;
 import java.util.UUID;
 
 /** The commands that move money into, out of and within futures wallets, and those that set how a position is margined. */
-final class MarginCommands {
+class MarginCommands {
     /** The most that all futures wallets and funds of an asset can receive, so that profits and margins fit beside it. */
     private static final long COLLATERAL_MAX = 1L << 60;
 
@@ -100,7 +100,7 @@ final class MarginCommands {
         if (rise > Math.max(0, position.wallet.available())) {
             return RejectReason.INSUFFICIENT_MARGIN;
         }
-        final long addition = market.since012() && leverage < position.leverage ? shortfall(position, leverage) : 0;
+        final long addition = addition(position, leverage);
         final RejectReason unpaid = addition == 0 ? null : checkRemoval(position.wallet, addition + Math.max(0, rise));
         if (unpaid != null) {
             return unpaid;
@@ -149,6 +149,11 @@ final class MarginCommands {
         journal.onChange(PositionChange.Cause.ISOLATED_MARGIN, position, 0);
         watch.onChanged(position.wallet);
         watch.onChanged(position.margin);
+    }
+
+    /** The margin that an isolated position gets when its leverage is lowered. */
+    long addition(final Position position, final int leverage) {
+        return leverage < position.leverage ? shortfall(position, leverage) : 0;
     }
 
     /** What an isolated position lacks of its initial margin at a leverage. */
@@ -217,21 +222,17 @@ final class MarginCommands {
     }
 
     /** A stale position of the wallet may need the money, so an isolated position then gets only what it needs itself. */
-    private static RejectReason checkAddition(final Position position, final long amount) {
-        if (!position.market.since011()) {
-            return checkRemoval(position.wallet, amount);
-        }
+    RejectReason checkAddition(final Position position, final long amount) {
         final long freeAmount = Math.max(position.wallet.available(), shortfall(position, position.leverage));
-        if (position.market.since012() && position.wallet.hasStalePrices() && amount > freeAmount) {
-            return RejectReason.STALE_INDEX;
-        }
-        return amount > position.wallet.withdrawable() ? RejectReason.INSUFFICIENT_MARGIN : null;
+        final boolean isNeeded = position.wallet.hasStalePrices() && amount > freeAmount;
+        return isNeeded ? RejectReason.STALE_INDEX : checkFree(position.wallet, amount);
     }
 
-    private static RejectReason checkRemoval(final Margin margin, final long amount) {
-        if (margin.hasStalePrices()) {
-            return RejectReason.STALE_INDEX;
-        }
+    static RejectReason checkRemoval(final Margin margin, final long amount) {
+        return margin.hasStalePrices() ? RejectReason.STALE_INDEX : checkFree(margin, amount);
+    }
+
+    static RejectReason checkFree(final Margin margin, final long amount) {
         return amount > margin.withdrawable() ? RejectReason.INSUFFICIENT_MARGIN : null;
     }
 

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /** The index and the mark price of a market, in ticks, with the observations and samples from which they follow. */
-final class MarkPrice {
+class MarkPrice {
     static final int BASIS_SAMPLES = 30;
     static final int SETTLEMENT_MINUTES = 30;
     /** Sources report at different moments, so the last index stands this long before a dispute makes it stale. */
     private static final long DISPUTE_NS = TimeUnit.SECONDS.toNanos(3);
 
-    final IndexSources sources = new IndexSources();
+    final IndexSources sources;
     final RecentIndex recent = new RecentIndex();
     /** Twice the distance of the middle price from the index, in a ring. */
     final long[] doubledBases = new long[BASIS_SAMPLES];
@@ -31,29 +31,28 @@ final class MarkPrice {
     boolean isStale = true;
     /** Whether the last index only stands because its sources are in dispute. */
     boolean isDisputed;
-    /** When the index was last calculated, and the mark price before the present second. Both are 0 under the rules of 0.10. */
+    /** When the index was last calculated, and the mark price before the present second. */
     long indexNs;
     long formerMarkTicks;
     /** When the index of that former mark price was calculated. */
     long formerIndexNs;
 
+    MarkPrice(final IndexSources sources) {
+        this.sources = sources;
+    }
+
     /** Calculates the prices of a new second, unless they are stale. */
     void update(final Market market, final OrderBook book, final long nowNs) {
         final long index = sources.index(market, nowNs);
-        if (market.since011()) {
-            formerMarkTicks = markTicks;
-        }
-        if (market.since012()) {
-            formerIndexNs = indexNs;
-            isDisputed = index == IndexSources.DISPUTED;
-        }
+        formerMarkTicks = markTicks;
+        formerIndexNs = indexNs;
+        isDisputed = index == IndexSources.DISPUTED;
         if (index == IndexSources.DISPUTED && nowNs - indexNs <= DISPUTE_NS) {
             return;
         }
         if (index == IndexSources.DISPUTED || index == IndexSources.TOO_FEW) {
             if (isDisputed && !isStale) {
-                // Reports count for 10 seconds, which must not make a moment of nonsense last.
-                Arrays.fill(sources.ticks, 0);
+                sources.forget(market);
             }
             agreedTicks = 0;
             isStale = true;
@@ -62,7 +61,7 @@ final class MarkPrice {
             Arrays.fill(doubledBases, 0);
             return;
         }
-        agreedTicks = market.since012() ? index : 0;
+        agreedTicks = index;
         if (freshSinceNs == 0) {
             freshSinceNs = nowNs;
         }
@@ -70,7 +69,8 @@ final class MarkPrice {
         if (!isStale) {
             indexTicks = index;
             sampleBasis(book);
-            remember(market, nowNs);
+            sampleIndex(TimeUnit.NANOSECONDS.toMinutes(nowNs));
+            indexNs = nowNs;
             markTicks = mark(market, nowNs);
         }
     }
@@ -95,9 +95,10 @@ final class MarkPrice {
         if (market.approvedTicks != 0) {
             return market.approvedTicks;
         }
-        if (market.since011() && !market.isReduceOnly) {
-            return indexTicks;
-        }
+        return market.isReduceOnly ? meanTicks(nowNs, indexTicks) : indexTicks;
+    }
+
+    long meanTicks(final long nowNs, final long ticksWithoutSamples) {
         long sum = 0;
         long count = 0;
         for (int i = 0; i < SETTLEMENT_MINUTES; i++) {
@@ -106,23 +107,12 @@ final class MarkPrice {
                 count += minuteCounts[i];
             }
         }
-        if (count == 0) {
-            return market.since011() ? indexTicks : markTicks;
-        }
-        return Wide.nearest(sum, 1, count);
+        return count == 0 ? ticksWithoutSamples : Wide.nearest(sum, 1, count);
     }
 
     void restartMean() {
         Arrays.fill(minuteSums, 0);
         Arrays.fill(minuteCounts, 0);
-    }
-
-    private void remember(final Market market, final long nowNs) {
-        sampleIndex(TimeUnit.NANOSECONDS.toMinutes(nowNs));
-        if (market.since011()) {
-            indexNs = nowNs;
-            recent.add(indexTicks, nowNs);
-        }
     }
 
     private long mark(final Market market, final long nowNs) {

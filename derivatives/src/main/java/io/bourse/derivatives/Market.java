@@ -1,9 +1,10 @@
 package io.bourse.derivatives;
 
+import io.bourse.engine.Engine;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.MarginOperations;
-import io.bourse.engine.RuleLevel;
+import io.bourse.engine.Rules;
 import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.collection.IndexedHeap;
 
@@ -13,16 +14,18 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A perpetual: its instrument, prices, funding, insurance fund and holders. */
-final class Market {
+class Market {
     /** Halting a market again and again, or a feed that comes and goes, must not switch off its liquidations. */
     private static final long REOPENING_GAP_NS = TimeUnit.MINUTES.toNanos(1);
 
+    final Rules rules;
     final Instrument instrument;
     final int instrumentId;
     /** The money of one tick times one lot. */
     final long unit;
-    final MarkPrice prices = new MarkPrice();
-    final Funding funding = new Funding();
+    final MarkPrice prices;
+    final Funding funding;
+    final InsuranceFund insurance;
     /**
      * The positions with lots, except for the fund's. Sweeps go from the last to the first, so a removal hides none from them.
      */
@@ -71,27 +74,22 @@ final class Market {
 
     private final MarginOperations engine;
 
-    Market(final MarginOperations engine, final Instrument instrument, final Terms terms, final Safeguards safeguards) {
-        this.engine = engine;
+    Market(
+        final Engine engine, final Instrument instrument, final MarkPrice prices, final Funding funding,
+        final InsuranceFund insurance) {
+        this.engine = engine.extensions().margins();
         this.instrument = instrument;
-        configure(terms, safeguards);
+        this.prices = prices;
+        this.funding = funding;
+        this.insurance = insurance;
+        rules = engine.rules();
         instrumentId = instrument.instrumentId();
         unit = instrument.quoteUnitsPerTickLot();
     }
 
-    /** Whether the rules of 0.11 are in force. Under earlier ones, none of the state that came with them may change. */
-    boolean since011() {
-        return engine.since(RuleLevel.V0_11);
-    }
-
-    /** The same for the rules of 0.12. */
-    boolean since012() {
-        return engine.since(RuleLevel.V0_12);
-    }
-
     void configure(final Terms newTerms, final Safeguards newSafeguards) {
         terms = newTerms;
-        safeguards = since011() ? newSafeguards : Safeguards.inherited(newTerms);
+        safeguards = newSafeguards;
     }
 
     OrderBook book() {
@@ -110,10 +108,10 @@ final class Market {
 
     /** A deficit that others must pay does not wait for a reopening, in which the winners could pass their lots to newcomers. */
     boolean liquidates(final Margin margin) {
-        return isLive() || isTrading() && !prices.isStale && isUncovered() && margin.equity() < 0;
+        return !awaitsFirstIndex() && (isLive() || isTrading() && !prices.isStale && isUncovered() && margin.equity() < 0);
     }
 
-    /** Whether it has not had an index under the rules of 0.11 yet. */
+    /** Whether the time of no index is known yet. */
     boolean awaitsFirstIndex() {
         return prices.indexNs == 0;
     }
@@ -122,11 +120,16 @@ final class Market {
     void reopen(final long nowNs) {
         final long durationNs = safeguards.durationNs(Safeguard.REOPEN_MS);
         final boolean isDue = isTrading() && !prices.isStale && nowNs >= reopeningNs + durationNs + REOPENING_GAP_NS;
-        if (since012() && !isDue) {
-            return;
+        if (isDue) {
+            reopenedNs = reopeningEndNs(nowNs);
+            reopeningNs = reopenedNs == 0 ? 0 : nowNs;
         }
-        reopenedNs = since011() && openInterestLots > 0 && durationNs > 0 ? nowNs + durationNs : 0;
-        reopeningNs = since012() && reopenedNs != 0 ? nowNs : 0;
+    }
+
+    /** It is 0 if the market needs no reopening. */
+    long reopeningEndNs(final long nowNs) {
+        final long durationNs = safeguards.durationNs(Safeguard.REOPEN_MS);
+        return openInterestLots > 0 && durationNs > 0 ? nowNs + durationNs : 0;
     }
 
     /** Stops on the mark price wait for the first half of a reopening, so they come after quotes and before liquidations. */

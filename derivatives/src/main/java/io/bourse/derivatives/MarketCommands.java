@@ -53,7 +53,8 @@ final class MarketCommands {
 
     /** Adds a market with an empty fund. */
     Market add(final Instrument instrument, final Terms terms, final Safeguards safeguards) {
-        final Market market = new Market(engine.extensions().margins(), instrument, terms, safeguards);
+        final Market market = new EarlierMarket(engine, instrument);
+        market.configure(terms, safeguards);
         engine.extensions().setClearing(instrument, clearing);
         positions.add(market);
         market.fund = positions.open(positions.clearingAccount, market);

@@ -7,12 +7,11 @@ import java.util.List;
  *
  * @param isInDeficit whether transfers out of its asset wait for the operator
  * @param unsafeCount the margins of all markets that are below their maintenance margin
- * @param sourcesTicks the price of each index source, or 0 if it is not fresh; empty under the rules of 0.10
+ * @param sourcesTicks the price of each index source, or 0 if it is not fresh
  */
 public record MarketView(
     int instrumentId, Terms terms, long markTicks, long indexTicks, boolean isStale, Rates rates, long openInterestLots,
     int holderCount, Fund fund, boolean isInDeficit, int unsafeCount, Controls controls, List<Long> sourcesTicks) {
-
     /**
      * What protects its customers. A time or price that does not apply is 0.
      *

@@ -10,14 +10,12 @@ import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
 /** Decides whether an order may enter the market of a perpetual. It changes nothing. */
-final class OrderChecks {
+class OrderChecks {
     private final Positions positions;
-    private final Watch watch;
     private final ReducingOrders reducing;
 
-    OrderChecks(final Positions positions, final Watch watch, final ReducingOrders reducing) {
+    OrderChecks(final Positions positions, final ReducingOrders reducing) {
         this.positions = positions;
-        this.watch = watch;
         this.reducing = reducing;
     }
 
@@ -32,8 +30,8 @@ final class OrderChecks {
         }
         final Market market = positions.market(it.instrument.instrumentId());
         final Position position = positions.peek(it.account.accountId(), market);
-        final boolean onlyCloses = market.since011() && it.lots <= position.closableLots(it.side);
-        if (isInLiquidation(position, it, onlyCloses)) {
+        final boolean onlyReduces = onlyReduces(position, it);
+        if (isInLiquidation(position, it)) {
             return RejectReason.IN_LIQUIDATION;
         }
         final RejectReason full = positions.checkRoom(it.account.accountId(), position, true);
@@ -44,16 +42,16 @@ final class OrderChecks {
             return reducing.allows(position, it) ? null : RejectReason.REDUCE_ONLY_REJECTED;
         }
         final boolean isTriggered = it.original != null && !it.isExact && !it.isWaiting;
-        if (onlyCloses && isTriggered) {
+        if (onlyReduces && isTriggered) {
             return null;
         }
         if (market.prices.isUnknown()) {
             return RejectReason.STALE_INDEX;
         }
-        if (market.isReduceOnly && !onlyCloses) {
+        if (market.isReduceOnly && !onlyReduces) {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }
-        if (position.lacksIsolation() && !onlyCloses) {
+        if (position.lacksIsolation() && !onlyReduces) {
             return RejectReason.NO_ISOLATED_POSITION;
         }
         return it.isWaiting ? null : checkExposure(position, it);
@@ -64,21 +62,23 @@ final class OrderChecks {
         return ReducingOrders.hasRoomForExits(position, count) ? null : RejectReason.REDUCE_ONLY_REJECTED;
     }
 
+    /** Whether the position is at least as large as an order against it, whatever the flags of that order. */
+    boolean onlyReduces(final Position position, final OrderIntent it) {
+        return it.lots <= position.closableLots(it.side);
+    }
+
     /** The owner of an unsafe margin may still close lots, as long as there is equity to save. */
-    private boolean isInLiquidation(final Position position, final OrderIntent it, final boolean onlyCloses) {
-        if (!position.market.since011()) {
-            return watch.isLiquidating(position);
-        }
+    boolean isInLiquidation(final Position position, final OrderIntent it) {
         if (OrderFlags.onlyReduces(it.flags)) {
             return false;
         }
         final boolean isUnsafe = position.margin.isDistressed() || position.wallet.isDistressed();
-        return isUnsafe && !(onlyCloses && position.margin.equity() >= 0);
+        return isUnsafe && !(onlyReduces(position, it) && position.margin.equity() >= 0);
     }
 
     private RejectReason checkExposure(final Position position, final OrderIntent it) {
         final Market market = position.market;
-        final long priceTicks = it.isMarket && market.since011() ? expectedTicks(market, it) : it.priceTicks;
+        final long priceTicks = it.isMarket ? expectedTicks(market, it) : it.priceTicks;
         final long freed = it.original != null && counts(it.original) ? it.original.priceTicks() * it.original.remainingLots() :
             0;
         final long added = (priceTicks * it.lots - freed) * market.unit;
@@ -87,18 +87,22 @@ final class OrderChecks {
         final long after = position.exposure(position.bids + (buys ? added : 0), position.asks + (buys ? 0 : added));
         final long openLoss = position.openLoss(buys ? it.lots : -it.lots, priceTicks);
         if (after <= before) {
-            // Orders on the other side cover its margin, but not its loss.
-            final boolean opensAtLoss = openLoss > 0 && market.since011() && position.closableLots(it.side) == 0;
-            return opensAtLoss ? checkAvailable(position, openLoss) : null;
+            return opensAtLoss(position, it, openLoss) ? checkAvailable(position, openLoss) : null;
         }
-        if (!market.terms.allows(after, position.leverage)) {
-            return RejectReason.POSITION_ABOVE_BRACKET;
-        }
-        if (market.since011() && !positions.fitsFamily(it.account, position, after)) {
+        if (!isWithinCaps(it.account, position, after)) {
             return RejectReason.POSITION_ABOVE_BRACKET;
         }
         final long rise = Math.ceilDiv(after, position.leverage) - Math.ceilDiv(before, position.leverage);
         return checkAvailable(position, rise + openLoss);
+    }
+
+    /** Orders on the other side cover the margin of such an order, but not its loss. */
+    boolean opensAtLoss(final Position position, final OrderIntent it, final long openLoss) {
+        return openLoss > 0 && position.closableLots(it.side) == 0;
+    }
+
+    boolean isWithinCaps(final Account account, final Position position, final long exposure) {
+        return position.market.terms.allows(exposure, position.leverage) && positions.fitsFamily(account, position, exposure);
     }
 
     private static RejectReason checkAvailable(final Position position, final long needed) {
@@ -106,7 +110,7 @@ final class OrderChecks {
     }
 
     /** A market order is valued at the best opposite price. The check of each fill ends it if later ones cost too much. */
-    private static long expectedTicks(final Market market, final OrderIntent it) {
+    long expectedTicks(final Market market, final OrderIntent it) {
         final boolean meetsOrder = market.book().firstWithin(it.side.opposite(), it.priceTicks) != OrderBook.NONE;
         return meetsOrder ? market.book().bestPriceTicks(it.side.opposite()) : market.markTicks();
     }

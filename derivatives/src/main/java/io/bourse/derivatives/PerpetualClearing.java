@@ -9,14 +9,13 @@ import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderIntent;
 import io.bourse.engine.RejectReason;
-import io.bourse.engine.RuleLevel;
 import io.bourse.engine.Trade;
 import io.bourse.engine.book.Side;
 
 import java.util.concurrent.TimeUnit;
 
 /** Connects matching to positions. The reservation of an order is its open value, for which no money is locked. */
-final class PerpetualClearing implements Margining {
+class PerpetualClearing implements Margining {
     private static final long RECENT_TRADE_NS = TimeUnit.SECONDS.toNanos(3);
 
     /** The terms of the market that is being listed. */
@@ -62,7 +61,7 @@ final class PerpetualClearing implements Margining {
     public void reserve(final Order order, final long amount) {
         if (amount != 0 && OrderChecks.counts(order)) {
             addOpenValue(order, amount);
-        } else if (OrderFlags.onlyReduces(order.flags()) && positions.market(order.instrumentId()).since011()) {
+        } else if (OrderFlags.onlyReduces(order.flags())) {
             // A new or amended order may displace those that are further away.
             watch.touch(position(order).wallet.trader);
         }
@@ -85,7 +84,7 @@ final class PerpetualClearing implements Margining {
         final Position taker = position(trade.taker);
         final Market market = taker.market;
         book(trade, position(trade.maker), taker);
-        if (market.since012() && trade.priceTicks == market.instrument.lastTradePriceTicks()) {
+        if (trade.priceTicks == market.instrument.lastTradePriceTicks()) {
             market.tradedNs = engine.timestampNs();
         }
         // The clearing account can lack the fees only while there is a deficit, which they then help to cover.
@@ -101,11 +100,6 @@ final class PerpetualClearing implements Margining {
     }
 
     @Override
-    public RejectReason checkList() {
-        return engine.extensions().margins().since(RuleLevel.V0_12) ? null : RejectReason.NOT_ALLOWED_ON_PERPETUAL;
-    }
-
-    @Override
     public RejectReason checkExits(final Account account, final Instrument instrument, final int count) {
         return checks.checkExits(account, instrument, count);
     }
@@ -118,7 +112,7 @@ final class PerpetualClearing implements Margining {
     @Override
     public boolean hasRecentTrade(final Instrument instrument) {
         final Market market = positions.market(instrument.instrumentId());
-        return !market.since012() || engine.timestampNs() - market.tradedNs < RECENT_TRADE_NS;
+        return engine.timestampNs() - market.tradedNs < RECENT_TRADE_NS;
     }
 
     @Override
@@ -251,8 +245,8 @@ final class PerpetualClearing implements Margining {
         }
     }
 
-    private static boolean isOwn(final Position maker, final Position taker) {
-        return maker == taker && maker.market.since011();
+    boolean isOwn(final Position maker, final Position taker) {
+        return maker == taker;
     }
 
     private Margining.Verdict verdict(final Trade trade, final Position maker, final Position taker) {

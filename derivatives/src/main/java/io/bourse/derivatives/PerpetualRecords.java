@@ -5,7 +5,6 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RecordReader;
-import io.bourse.engine.RuleLevel;
 import io.bourse.engine.StatePart;
 import io.bourse.engine.StateVisitor;
 import io.bourse.engine.collection.IndexedHeap;
@@ -18,7 +17,7 @@ import java.util.List;
  * The snapshot records of perpetuals. There are none until the first one is listed. Each begins with the ordinal of its type,
  * and one method both writes and reads its fields, so the two cannot disagree.
  */
-final class PerpetualRecords implements StatePart {
+class PerpetualRecords implements StatePart {
     private static final long ABSENT = Long.MIN_VALUE;
     private static final Type[] TYPES = Type.values();
     private static final Term[] TERMS = Term.values();
@@ -63,9 +62,7 @@ final class PerpetualRecords implements StatePart {
             begin(Type.STOP, "orderId", stop.orderId);
             out.field("priceTicks", stop.priceTicks);
             out.field("dueNs", stop.entry.key());
-            if (since012()) {
-                out.field("step", stop.step);
-            }
+            field("step", stop.step);
         }
         out = null;
     }
@@ -86,9 +83,7 @@ final class PerpetualRecords implements StatePart {
     private void writeMarket(final Market market) {
         begin(Type.TERMS, "instrumentId", market.instrumentId);
         writeTerms(market.terms);
-        if (since011()) {
-            writeSafeguards(market.safeguards);
-        }
+        writeSafeguards(market.safeguards);
         if (market.announced != null) {
             writeTerms(market.announced.terms());
             writeSafeguards(market.announced.safeguards());
@@ -109,7 +104,7 @@ final class PerpetualRecords implements StatePart {
                 work();
             }
             case TERMS -> readMarket();
-            case STOP -> work.stops.add(in.next(), in.next(), in.next(), since012() ? in.nextInt() : RestingStops.STEPS);
+            case STOP -> work.stops.add(in.next(), in.next(), in.next(), (int) field("step", 0));
             case MARKET -> market(nextMarket());
             case WALLET -> margin(positions.openWallet(in.nextAccount(), in.nextInt()));
             default -> position(positions.open(in.nextAccount(), nextMarket()));
@@ -183,10 +178,10 @@ final class PerpetualRecords implements StatePart {
 
     private void writeSafeguards(final Safeguards safeguards) {
         for (final Safeguard safeguard : SAFEGUARDS) {
-            out.field("safeguard", safeguards.get(safeguard));
+            field("safeguard", safeguards.get(safeguard));
         }
         for (int source = 0; source < Terms.SOURCES_MAX; source++) {
-            out.field("keyId", safeguards.keyId(source));
+            field("keyId", safeguards.keyId(source));
         }
     }
 
@@ -194,17 +189,16 @@ final class PerpetualRecords implements StatePart {
         final Instrument instrument = engine.instrument(in.nextInt());
         require(instrument != null, "an instrument is not known");
         final Terms terms = readTerms();
-        final Market market = markets.add(instrument, terms, Safeguards.inherited(terms));
-        if (since011()) {
-            market.safeguards = readSafeguards();
-        }
+        final Market market = markets.add(instrument, terms, Safeguards.standard(terms));
+        market.safeguards = readSafeguards(market.safeguards);
         if (in.remainingFields() > 0) {
-            market.announced = new Announcement(readTerms(), readSafeguards(), in.next());
+            market.announced = new Announcement(readTerms(), readSafeguards(market.safeguards), in.next());
         }
     }
 
-    private Safeguards readSafeguards() {
-        final Safeguards safeguards = new Safeguards(safeguard -> in.next(), source -> in.next());
+    private Safeguards readSafeguards(final Safeguards first) {
+        final Safeguards safeguards =
+            new Safeguards(safeguard -> field("safeguard", first.get(safeguard)), source -> field("keyId", first.keyId(source)));
         require(safeguards.areValid(), "the safeguards of a market are not possible");
         return safeguards;
     }
@@ -228,18 +222,14 @@ final class PerpetualRecords implements StatePart {
         ranking(it.shorts);
         funding(it.funding);
         prices(it.prices);
-        if (since011()) {
-            controls(it);
-            recent(it.prices.recent);
-        }
-        if (since012()) {
-            it.reopeningNs = field("reopeningNs", it.reopeningNs);
-            it.tradedNs = field("tradedNs", it.tradedNs);
-            it.fundIndexTicks = field("fundIndexTicks", it.fundIndexTicks);
-            it.prices.formerIndexNs = field("formerIndexNs", it.prices.formerIndexNs);
-            it.prices.agreedTicks = field("agreedTicks", it.prices.agreedTicks);
-            it.prices.isDisputed = flag("isDisputed", it.prices.isDisputed);
-        }
+        controls(it);
+        recent(it.prices.recent);
+        it.reopeningNs = field("reopeningNs", it.reopeningNs);
+        it.tradedNs = field("tradedNs", it.tradedNs);
+        it.fundIndexTicks = field("fundIndexTicks", it.fundIndexTicks);
+        it.prices.formerIndexNs = field("formerIndexNs", it.prices.formerIndexNs);
+        it.prices.agreedTicks = field("agreedTicks", it.prices.agreedTicks);
+        it.prices.isDisputed = flag("isDisputed", it.prices.isDisputed);
     }
 
     private void controls(final Market it) {
@@ -300,9 +290,7 @@ final class PerpetualRecords implements StatePart {
         place("isQueued", it, watch.queue);
         place("isPaused", it, watch.paused);
         place("isRetried", it, watch.retried);
-        if (since011()) {
-            distress(it);
-        }
+        distress(it);
     }
 
     private void distress(final Margin margin) {
@@ -310,7 +298,7 @@ final class PerpetualRecords implements StatePart {
         if (isDistressed) {
             margin.beginDistress();
             final Distress it = margin.distress;
-            watch.setBankrupt(margin, flag("isBankrupt", it.isBankrupt));
+            it.isBankrupt = flag("isBankrupt", it.isBankrupt);
             it.firstStepNs = field("firstStepNs", it.firstStepNs);
             it.secondEndNs = field("secondEndNs", it.secondEndNs);
             it.closedAmount = field("closedAmount", it.closedAmount);
@@ -341,23 +329,19 @@ final class PerpetualRecords implements StatePart {
         if (isIsolated) {
             margin(it.margin);
         }
-        if (since011()) {
-            it.setSafe(field("safeTicks", it.safeTicks()), it.safeNs());
-            it.notionalMax = field("notionalMax", it.notionalMax);
-            final long backstopMax = field("backstopMax", it.backstopMax);
-            it.filledNs = field("filledNs", it.filledNs);
-            it.spent = field("spent", it.spent);
-            it.realised = field("realised", it.realised);
-            final long countdownNs = field("countdownNs", it.countdownNs);
-            if (in != null) {
-                it.market.setBackstop(it, backstopMax);
-                work.countdowns.set(it, countdownNs);
-            }
+        it.setSafe(field("safeTicks", it.safeTicks()), it.safeNs());
+        it.notionalMax = field("notionalMax", it.notionalMax);
+        final long backstopMax = field("backstopMax", it.backstopMax);
+        it.filledNs = field("filledNs", it.filledNs);
+        it.spent = field("spent", it.spent);
+        it.realised = field("realised", it.realised);
+        final long countdownNs = field("countdownNs", it.countdownNs);
+        if (in != null) {
+            it.market.setBackstop(it, backstopMax);
+            work.countdowns.set(it, countdownNs);
         }
-        if (since012()) {
-            it.setSafe(it.safeTicks(), field("safeNs", it.safeNs()));
-            it.owe(field("owedAmount", it.owedAmount()));
-        }
+        it.setSafe(it.safeTicks(), field("safeNs", it.safeNs()));
+        it.owe(field("owedAmount", it.owedAmount()));
         if (it.lots != 0 && !it.isFund()) {
             holder(it);
         }
@@ -404,7 +388,7 @@ final class PerpetualRecords implements StatePart {
     }
 
     /** Writes a value and returns it, or returns the one that is read in its place. */
-    private long field(final String name, final long value) {
+    long field(final String name, final long value) {
         if (in != null) {
             return in.next();
         }
@@ -420,18 +404,6 @@ final class PerpetualRecords implements StatePart {
         for (int i = 0; i < values.length; i++) {
             values[i] = field(name, values[i]);
         }
-    }
-
-    private boolean since011() {
-        return since(RuleLevel.V0_11);
-    }
-
-    private boolean since012() {
-        return since(RuleLevel.V0_12);
-    }
-
-    private boolean since(final RuleLevel first) {
-        return engine.rules().since(first);
     }
 
     private Market nextMarket() {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Answers queries about perpetuals. It changes nothing. */
-public final class PerpetualViews {
+public class PerpetualViews {
     private static final int QUANTILES = 5;
     private static final int QUANTILE_SAMPLES = 50;
 
@@ -42,7 +42,7 @@ public final class PerpetualViews {
     public record Course(long filledNs, long breakEvenValue) {
     }
 
-    /** The course of an account's position. It counts only fills under the rules of 0.11 and later. */
+    /** The course of an account's position. */
     public Course course(final long accountId, final int instrumentId) {
         final Position position = positions.peek(accountId, positions.market(instrumentId));
         return new Course(position.filledNs, position.breakEvenValue());
@@ -132,11 +132,10 @@ public final class PerpetualViews {
         final MarketView.Controls controls = new MarketView.Controls(it.safeguards, it.announced, it.isReduceOnly, it.reopenedNs,
             it.delistingNs, it.expectedTicks, it.sharesDeficit);
         return new MarketView(it.instrumentId, it.terms, it.markTicks(), it.prices.indexTicks, it.prices.isStale, rates,
-            it.openInterestLots, it.holders.size(), fund, it.isInDeficit(), unsafeCount(), controls,
-            it.since011() ? sourcesTicks(it) : List.of());
+            it.openInterestLots, it.holders.size(), fund, it.isInDeficit(), unsafeCount(), controls, sourcesTicks(it));
     }
 
-    private List<Long> sourcesTicks(final Market market) {
+    List<Long> sourcesTicks(final Market market) {
         final IndexSources sources = market.prices.sources;
         final List<Long> prices = new ArrayList<>(Terms.SOURCES_MAX);
         for (int source = 0; source < Terms.SOURCES_MAX; source++) {

@@ -2,7 +2,6 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.DueTask;
 import io.bourse.engine.Engine;
-import io.bourse.engine.MarginOperations;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +32,8 @@ final class PerpetualWork implements DueTask {
 
     PerpetualWork(
         final Engine engine, final Positions positions, final Fills fills, final Watch watch, final ForcedFills forced,
-        final FillTrials trials, final Backstops backstops, final PerpetualViews views, final PerpetualListener listener) {
+        final Liquidations liquidations, final ImpactPrices impact, final RestingStops stops, final PerpetualViews views,
+        final PerpetualListener listener) {
         this.engine = engine;
         this.positions = positions;
         this.fills = fills;
@@ -41,10 +41,9 @@ final class PerpetualWork implements DueTask {
         this.forced = forced;
         this.views = views;
         this.listener = listener;
-        final MarginOperations margins = engine.extensions().margins();
-        liquidations = new Liquidations(margins, forced, backstops);
-        impact = new ImpactPrices(margins, positions, trials);
-        stops = new RestingStops(margins, positions);
+        this.liquidations = liquidations;
+        this.impact = impact;
+        this.stops = stops;
         countdowns = new Countdowns(engine, positions, watch);
     }
 
@@ -224,7 +223,7 @@ final class PerpetualWork implements DueTask {
         if (market.isSaleDue && budget > 0) {
             market.isSaleDue = false;
             forced.cost = 1;
-            InsuranceFund.sell(market, forced);
+            market.insurance.sell(market, forced);
             budget -= forced.cost;
             watch.run();
         }

@@ -33,23 +33,24 @@ public final class Perpetuals {
     public Perpetuals(final Engine engine, final PerpetualListener listener) {
         this.engine = engine;
         final Extensions extensions = engine.extensions();
-        final Journal journal = new Journal(listener);
-        final ReducingOrders reducing = new ReducingOrders(extensions.margins());
-        final Watch watch = new Watch(engine, positions, reducing, journal);
+        final EarlierRules earlier = new EarlierRules(engine, positions);
+        final Journal journal = earlier.journal(listener);
+        final ReducingOrders reducing = earlier.reducingOrders();
+        final Watch watch = earlier.watch(reducing, journal);
         final Fills fills = new Fills(engine, journal, watch);
-        final FillTrials trials = new FillTrials(positions, fills);
-        final ForcedFills forced = new ForcedFills(engine, fills);
-        final Deficits deficits = new Deficits(engine, positions, watch);
-        views = new PerpetualViews(engine, positions, watch, deficits);
-        backstops = new Backstops(positions, trials, forced, journal, watch);
-        final PerpetualWork work = new PerpetualWork(engine, positions, fills, watch, forced, trials, backstops, views, listener);
+        final FillTrials trials = earlier.fillTrials(fills);
+        final ForcedFills forced = earlier.forcedFills(fills);
+        final Deficits deficits = earlier.deficits(watch);
+        views = earlier.views(watch, deficits);
+        backstops = earlier.backstops(trials, forced, journal, watch);
+        final PerpetualWork work = new PerpetualWork(engine, positions, fills, watch, forced,
+            earlier.liquidations(forced, backstops), earlier.impactPrices(trials), earlier.restingStops(), views, listener);
         countdowns = work.countdowns;
-        final OrderChecks checks = new OrderChecks(positions, watch, reducing);
-        final PerpetualClearing clearing =
-            new PerpetualClearing(engine, positions, checks, fills, watch, trials, forced, work, reducing);
+        final OrderChecks checks = earlier.orderChecks(watch, reducing);
+        final PerpetualClearing clearing = earlier.clearing(checks, fills, watch, trials, forced, work, reducing);
         markets = new MarketCommands(engine, positions, clearing, work);
-        margins = new MarginCommands(engine, positions, fills, watch, journal, deficits);
-        extensions.addPart(PART_ID, new PerpetualRecords(engine, positions, markets, watch, work));
+        margins = earlier.marginCommands(fills, watch, journal, deficits);
+        extensions.addPart(PART_ID, earlier.records(markets, watch, work));
         extensions.addTask(work);
         extensions.setHoldings(positions::hasHoldings);
     }
@@ -63,7 +64,7 @@ public final class Perpetuals {
         list(header, definition, terms, Safeguards.standard(terms));
     }
 
-    /** The same with chosen safeguards, which the rules of 0.10 do not have. */
+    /** The same with chosen safeguards. */
     public void list(
         final CommandHeader header, final InstrumentDefinition definition, final Terms terms, final Safeguards safeguards) {
         engine.accounts().compose(header, funds -> header.accountId == 0 ? markets.list(funds, definition, terms, safeguards) :
@@ -192,7 +193,7 @@ public final class Perpetuals {
             if (account == null || account == positions.clearingAccount) {
                 return RejectReason.UNKNOWN_ACCOUNT;
             }
-            final boolean passesFreeze = addsMargin && engine.extensions().margins().since(RuleLevel.V0_11);
+            final boolean passesFreeze = addsMargin && engine.rules().since(RuleLevel.V0_11);
             return account.block() == AccountBlock.FROZEN && !passesFreeze ? RejectReason.ACCOUNT_BLOCKED :
                 command.apply(funds, account);
         });

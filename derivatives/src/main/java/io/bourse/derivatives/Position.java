@@ -1,6 +1,7 @@
 package io.bourse.derivatives;
 
 import io.bourse.engine.Account;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.book.Side;
 import io.bourse.engine.collection.IndexedHeap;
 import org.agrona.collections.LongArrayList;
@@ -33,10 +34,10 @@ final class Position {
     long notionalMax;
     /** The notional up to which its owner takes liquidated lots; 0 for none. */
     long backstopMax;
-    /** The time of its last fill, and its fees less its realised profit since it was opened. The rules of 0.10 keep neither. */
+    /** The time of its last fill, and its fees less its realised profit since it was opened. */
     long filledNs;
     long spent;
-    /** Its realised profit before fees since it last had no lots. The rules of 0.10 do not keep it. */
+    /** Its realised profit before fees since it last had no lots. */
     long realised;
     /** When its orders are cancelled unless its owner renews the countdown; 0 for never. */
     long countdownNs;
@@ -117,6 +118,10 @@ final class Position {
         return value() - cost;
     }
 
+    long profitTicks() {
+        return profit() / (Math.abs(lots) * market.unit);
+    }
+
     /** What it would lose against the mark if its reduce-only market were settled now. */
     long settlementLoss() {
         return market.expectedTicks == 0 ? 0 : openLoss(-lots, market.expectedTicks);
@@ -124,12 +129,12 @@ final class Position {
 
     /** The part of its equity that it may never get, since the losers cannot be liquidated or the market is about to close. */
     long doubtful() {
-        return Math.max(market.isLive() ? 0 : profit(), settlementLoss());
+        return market.rules.since(RuleLevel.V0_11) ? Math.max(market.isLive() ? 0 : profit(), settlementLoss()) : 0;
     }
 
     /** While its price is unknown it gets no leverage, so the rest of its value backs nothing else. */
     long unleveraged() {
-        return market.since012() && market.prices.isUnknown() ? notional() - positionMargin() : 0;
+        return market.prices.isUnknown() && market.rules.since(RuleLevel.V0_12) ? notional() - positionMargin() : 0;
     }
 
     void owe(final long amount) {
@@ -247,6 +252,12 @@ final class Position {
         return Math.max(0, signedLots * (priceTicks - market.markTicks())) * market.unit;
     }
 
+    /** The notional of signed lots that it opens. A sale below the mark opens a short that is larger than its price says. */
+    long openedNotional(final long signedLots, final long priceTicks) {
+        final boolean isAtMark = signedLots < 0 && priceTicks < market.markTicks() && market.rules.since(RuleLevel.V0_11);
+        return Math.abs(signedLots) * (isAtMark ? market.markTicks() : priceTicks) * market.unit;
+    }
+
     /** Its share of the equity of its margin. A deficit goes to the positions that have caused it, and so to their markets. */
     long equityShare() {
         final long equity = margin.equity();
@@ -259,5 +270,15 @@ final class Position {
     /** The price at which that share is used up, rounded in favour of its owner. */
     long bankruptcyTicks() {
         return worseBy(market.markTicks(), Math.floorDiv(equityShare(), Math.abs(lots) * market.unit));
+    }
+
+    /** The price that its owner gets at least in a liquidation. */
+    long guaranteedTicks() {
+        return better(bankruptcyTicks(), worseBy(market.markTicks(), market.slippageTicks()));
+    }
+
+    /** The price at which the fund takes it over. */
+    long takeoverTicks() {
+        return better(bankruptcyTicks(), worseBy(market.markTicks(), market.discountTicks()));
     }
 }

@@ -40,7 +40,7 @@ public final class PositionChange {
     public long isolatedBalance;
     public long lots;
     public long cost;
-    /** These count from the opening of the position. Under the rules of 0.10, they are 0 and the cost. */
+    /** These count from the opening of the position. */
     public long realised;
     public long breakEvenValue;
     public long markTicks;

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The highest and the lowest index of the present five minutes, and of the last such period before them that had an index.
- * Only the rules of 0.11 use them.
+ * Only {@link EarlierMarket} uses them, but they are part of the snapshot.
  */
 final class RecentIndex {
     private static final long PERIOD_NS = TimeUnit.MINUTES.toNanos(5);

@@ -7,7 +7,7 @@ import io.bourse.engine.OrderIntent;
 import io.bourse.engine.book.Side;
 
 /** Keeps the reduce-only orders of a position within its size. */
-final class ReducingOrders {
+class ReducingOrders {
     private static final int EXIT = OrderFlags.CLOSE_POSITION | OrderFlags.ENDS_WITH_POSITION;
 
     private final MarginOperations engine;
@@ -58,13 +58,13 @@ final class ReducingOrders {
         return isUnopened && entryValue > 0 && (flags & EXIT) == EXIT;
     }
 
+    private boolean hasRoom(final Position position, final OrderIntent it) {
+        return it.original != null && isListed(it.original) || position.reducingOrderCount() < placeCount(it);
+    }
+
     /** Waiting stops have places of their own, so that targets cannot take them all. */
-    private static boolean hasRoom(final Position position, final OrderIntent it) {
-        if (it.original != null && isListed(it.original)) {
-            return true;
-        }
-        final int extra = it.isWaiting && position.market.since011() ? Position.RESERVED_FOR_STOPS : 0;
-        return position.reducingOrderCount() < Position.REDUCING_ORDERS_MAX + extra;
+    int placeCount(final OrderIntent it) {
+        return Position.REDUCING_ORDERS_MAX + (it.isWaiting ? Position.RESERVED_FOR_STOPS : 0);
     }
 
     /** Cancels the orders that have nothing left to close, and cuts the resting ones until the rest fits. */
@@ -113,8 +113,8 @@ final class ReducingOrders {
     }
 
     /** Whether an order keeps its lots against a newer one at a price. As at Binance, the price that trades first wins. */
-    private static boolean goesBefore(final Position position, final Order order, final long priceTicks) {
-        return !position.market.since011() || position.better(order.priceTicks(), priceTicks) == priceTicks;
+    boolean goesBefore(final Position position, final Order order, final long priceTicks) {
+        return position.better(order.priceTicks(), priceTicks) == priceTicks;
     }
 
     private long restingLots(final Position position) {

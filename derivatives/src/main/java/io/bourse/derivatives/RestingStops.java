@@ -2,7 +2,6 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.MarginOperations;
 import io.bourse.engine.Order;
-import io.bourse.engine.RuleLevel;
 import io.bourse.engine.collection.IndexedHeap;
 
 import java.util.ArrayList;
@@ -14,8 +13,8 @@ import java.util.stream.IntStream;
  * The market stops that could not close all their lots. Each rests at the mark price, and gives way once a second, up to
  * the end of the price range. An entry outlasts its order by one visit, so the limit of open orders bounds their number.
  */
-final class RestingStops {
-    /** The number of steps from the mark price to the end of the range. The rules of 0.11 begin with the last. */
+class RestingStops {
+    /** The number of steps from the mark price to the end of the range. */
     static final int STEPS = 20;
 
     private final IndexedHeap<Stop> byTime = new IndexedHeap<>();
@@ -38,7 +37,7 @@ final class RestingStops {
     }
 
     void onRests(final Order order, final long nowNs) {
-        add(order.orderId(), order.priceTicks(), PerpetualWork.tickAfter(nowNs), engine.since(RuleLevel.V0_12) ? 0 : STEPS);
+        add(order.orderId(), order.priceTicks(), PerpetualWork.tickAfter(nowNs), 0);
     }
 
     void add(final long orderId, final long priceTicks, final long dueNs, final int step) {
@@ -78,7 +77,7 @@ final class RestingStops {
         } else if (market.isTrading() && market.triggersStops(nowNs)) {
             step = Math.min(step + 1, STEPS);
             engine.follow(order, limitTicks(market, order, step));
-        } else if (market.since012()) {
+        } else {
             retreat(position, order, limitTicks(market, order, step));
         }
         if (engine.order(orderId) != null) {
@@ -92,7 +91,7 @@ final class RestingStops {
     }
 
     /** A stop that may not trade yet follows only a recovery, so that the first order after a halt does not get an old price. */
-    private void retreat(final Position position, final Order order, final long limitTicks) {
+    void retreat(final Position position, final Order order, final long limitTicks) {
         final boolean isBetter = position.better(limitTicks, order.priceTicks()) != order.priceTicks();
         if (isBetter && !Liquidations.meetsOrder(position, limitTicks)) {
             engine.follow(order, limitTicks);

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 public final class Safeguards {
     /** In place of the id of a key, this lets every feeder report a source. */
     public static final long ANY_KEY = 0;
-    private static final int TOLERANCE_OF_RELEASE_0_10 = 500;
 
     private final long[] values;
     private final long[] keyIds;
@@ -38,11 +37,6 @@ public final class Safeguards {
             case FUND_RANGE_BASIS_POINTS -> 500;
             case ISOLATED_ONLY -> 0;
         }, source -> ANY_KEY);
-    }
-
-    /** Those of a market of release 0.10. It keeps its tolerance, so that the upgrade does not move its index. */
-    static Safeguards inherited(final Terms terms) {
-        return standard(terms).with(Safeguard.INDEX_TOLERANCE_BASIS_POINTS, TOLERANCE_OF_RELEASE_0_10);
     }
 
     public long get(final Safeguard safeguard) {

@@ -2,7 +2,6 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.Engine;
 import io.bourse.engine.collection.IndexedHeap;
-import org.agrona.collections.Int2IntCounterMap;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,7 @@ import java.util.List;
  * Finds the margins that need a margin call or a liquidation, without scanning them. After each change, the surplus of a margin
  * is split over its positions, and each gets the price at which its share could be used up. A mark wakes only those it passes.
  */
-final class Watch implements Runnable {
+class Watch implements Runnable {
     /** A margin call comes below 1 + 1/5 of the maintenance margin, and can come again after 1 + 1/2. */
     private static final int CALL_DIVISOR = 5;
     private static final int RECOVERY_DIVISOR = 2;
@@ -27,8 +26,6 @@ final class Watch implements Runnable {
     boolean isRetryDue;
 
     private final List<Trader> touched = new ArrayList<>();
-    /** The number of margins with negative equity, by asset. */
-    private final Int2IntCounterMap bankruptCounts = new Int2IntCounterMap(0);
     private final Engine engine;
     private final Positions positions;
     private final ReducingOrders reducing;
@@ -39,21 +36,6 @@ final class Watch implements Runnable {
         this.positions = positions;
         this.reducing = reducing;
         this.journal = journal;
-    }
-
-    boolean isLiquidating(final Position position) {
-        return queue.contains(position.margin.entry) || queue.contains(position.wallet.entry);
-    }
-
-    boolean hasBankrupt(final int assetId) {
-        return bankruptCounts.get(assetId) > 0;
-    }
-
-    void setBankrupt(final Margin margin, final boolean isBankrupt) {
-        if (isBankrupt != margin.distress.isBankrupt) {
-            margin.distress.isBankrupt = isBankrupt;
-            bankruptCounts.addAndGet(margin.assetId, isBankrupt ? 1 : -1);
-        }
     }
 
     void onChanged(final Margin margin) {
@@ -104,16 +86,13 @@ final class Watch implements Runnable {
     void review(final Margin margin) {
         margin.isChanged = false;
         if (margin.entry != null) {
-            if (waitsSinceRelease010(margin)) {
-                margin.beginReprieve();
-            }
             called.discard(margin.entry);
             queue.discard(margin.entry);
             paused.discard(margin.entry);
             retried.discard(margin.entry);
         }
         if (margin.isDistressed() && !margin.isUnsafe()) {
-            setBankrupt(margin, false);
+            margin.distress.isBankrupt = false;
             countDeficit(margin);
             margin.distress.isActive = false;
         }
@@ -148,17 +127,11 @@ final class Watch implements Runnable {
         return position.lots > 0 == isGain ? position.market.rises : position.market.falls;
     }
 
-    private static void countDeficit(final Margin margin) {
+    void countDeficit(final Margin margin) {
         for (Position it = margin.first(); it != null; it = margin.after(it)) {
-            final boolean isCounted = it.market.since012() && margin.distress.isBankrupt && !it.isFund();
+            final boolean isCounted = margin.distress.isBankrupt && !it.isFund();
             it.owe(isCounted ? Math.max(0, -it.equityShare()) : 0);
         }
-    }
-
-    /** Only the rules of 0.10 pause a margin without noting its distress. */
-    private boolean waitsSinceRelease010(final Margin margin) {
-        final boolean isPaused = paused.contains(margin.entry) || retried.contains(margin.entry);
-        return isPaused && !margin.isDistressed() && margin.isUnsafe() && margin.first().market.since011();
     }
 
     private void reviewUser(final Margin margin) {
@@ -194,19 +167,23 @@ final class Watch implements Runnable {
     }
 
     private void enqueue(final Margin margin) {
-        if (margin.first().market.since011()) {
-            margin.beginDistress();
-            margin.reviewReprieve();
-            setBankrupt(margin, margin.equity() < 0);
-            countDeficit(margin);
-        }
-        final boolean isWaiting = margin.isDistressed() && margin.distress.waitsAt(engine.timestampNs());
-        if (isWaiting || margin.isReprieved() || Liquidations.candidate(margin) == null) {
+        noteDistress(margin);
+        if (mustWait(margin)) {
             add(margin, paused);
         } else {
             add(margin, queue);
             engine.extensions().onDeadline(0);
         }
+    }
+
+    void noteDistress(final Margin margin) {
+        margin.beginDistress();
+        margin.distress.isBankrupt = margin.equity() < 0;
+        countDeficit(margin);
+    }
+
+    boolean mustWait(final Margin margin) {
+        return margin.isDistressed() && margin.distress.waitsAt(engine.timestampNs()) || Liquidations.candidate(margin) == null;
     }
 
     /** The maintenance margin of a short moves against it together with the price, so it gets half the distance. */

@@ -15,12 +15,11 @@ final class AccountCommands implements DueTask {
     private final DeadManTimers deadManTimers;
     private final ClientSessions clientSessions;
     private final Limits limits;
-    private final Rules rules;
 
     AccountCommands(
         final EngineListener listener, final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders,
         final MassCancels massCancels, final BlockedSessions blockedSessions, final DeadManTimers deadManTimers,
-        final ClientSessions clientSessions, final Limits limits, final Rules rules) {
+        final ClientSessions clientSessions, final Limits limits) {
         this.listener = listener;
         this.ledger = ledger;
         this.instruments = instruments;
@@ -30,7 +29,6 @@ final class AccountCommands implements DueTask {
         this.deadManTimers = deadManTimers;
         this.clientSessions = clientSessions;
         this.limits = limits;
-        this.rules = rules;
     }
 
     RejectReason create(
@@ -175,7 +173,7 @@ final class AccountCommands implements DueTask {
      */
     @Override
     public int runDue(final long nowNs, final int budget) {
-        long ordersLeft = rules.since(RuleLevel.V0_11) ? limits.openOrdersPerAccount : Long.MAX_VALUE;
+        long ordersLeft = limits.openOrdersPerAccount;
         for (int count = 0; count < budget && ordersLeft > 0; count++) {
             final Account account = deadManTimers.popDue(nowNs);
             if (account == null) {
@@ -270,8 +268,7 @@ final class AccountCommands implements DueTask {
 
     /** A blocked account can still be liquidated, so its positions keep their protection. The session 0 stands for all. */
     private int cancelBlocked(final Account account, final long sessionId) {
-        return rules.since(RuleLevel.V0_11) ? massCancels.unprotective(account, 0, sessionId, CloseReason.KILL_SWITCH) :
-            massCancels.some(account, 0, null, sessionId, false, CloseReason.KILL_SWITCH);
+        return massCancels.unprotective(account, 0, sessionId, CloseReason.KILL_SWITCH);
     }
 
     private static boolean isFlag(final int code) {

@@ -3,26 +3,24 @@ package io.bourse.engine;
 import io.bourse.engine.book.Side;
 
 /** Brings triggered stops and pending orders of lists to the market (docs/clients/orders.md). */
-final class Activations {
+class Activations {
     private final EngineListener listener;
     private final OrderLifecycle lifecycle;
     private final Expiries expiries;
     private final TriggeredStops triggered;
     private final OrderLists lists;
-    private final Capacity capacity;
     private final Matcher matcher;
     private final MarginChecks margins;
 
     Activations(
         final EngineListener listener, final OrderLifecycle lifecycle, final Expiries expiries, final TriggeredStops triggered,
-        final OrderLists lists, final Capacity capacity, final Matcher matcher, final MarginChecks margins) {
+        final OrderLists lists, final Matcher matcher, final MarginChecks margins) {
         this.margins = margins;
         this.listener = listener;
         this.lifecycle = lifecycle;
         this.expiries = expiries;
         this.triggered = triggered;
         this.lists = lists;
-        this.capacity = capacity;
         this.matcher = matcher;
     }
 
@@ -77,13 +75,14 @@ final class Activations {
         lifecycle.lock(order, Math.max(0, Math.min(needed - shared, available)));
         if (!order.orderType.isStop() || order.isStopReached(lastTicks)) {
             enterMarket(order);
-        } else if (capacity.isReserved() || capacity.hasStop(order.account,
-            instrument, order.triggersRising(), details.stopPriceTicks, details.trailingDeltaBasisPoints != 0, null)) {
-            triggered.remove(order);
-            instrument.stops.park(order);
         } else {
-            lifecycle.expire(order, CloseReason.CAPACITY);
+            park(order);
         }
+    }
+
+    void park(final Order stop) {
+        triggered.remove(stop);
+        stop.instrument.stops.park(stop);
     }
 
     /** A stop on the mark price, or one with price protection, is left to the next mark price. */
@@ -92,8 +91,7 @@ final class Activations {
         if (!exit.orderType.isStop() || watchesTrades && exit.isStopReached(exit.instrument.lastTradePriceTicks)) {
             enterMarket(exit);
         } else {
-            triggered.remove(exit);
-            exit.instrument.stops.park(exit);
+            park(exit);
         }
     }
 

@@ -55,7 +55,7 @@ final class Auctions {
     /** Trades all orders that cross at one price, in price-time priority. */
     void uncross(final Instrument instrument) {
         expireDueIfCrossed(instrument.book);
-        if (margins.hasMarginSince011(instrument)) {
+        if (margins.hasMargin(instrument)) {
             expireUnfunded(instrument);
         }
         // There is a second price only if orders have expired for lack of margin.

@@ -3,30 +3,23 @@ package io.bourse.engine;
 import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
-/** Checks the limits of the engine. An original that is to be replaced counts as gone. */
-final class Capacity {
+/**
+ * Checks the limits of the engine. An original that is to be replaced counts as gone. An accepted stop is sure of its later
+ * level, which may exceed the limit of levels, but there are never more levels than open orders.
+ */
+class Capacity {
     private final Limits limits;
     private final OpenOrders orders;
-    private final Rules rules;
     private final Shares shares;
     /** Orders of the same list that have been checked but not entered yet. */
     int listedOrders;
     /** The trailing stops among them. */
     int listedTrailing;
 
-    Capacity(final Limits limits, final OpenOrders orders, final Rules rules, final Shares shares) {
+    Capacity(final Limits limits, final OpenOrders orders, final Shares shares) {
         this.limits = limits;
         this.orders = orders;
-        this.rules = rules;
         this.shares = shares;
-    }
-
-    /**
-     * Whether an order that was accepted is sure of its place. Its level may then exceed the limit of levels, but there are never
-     * more levels than open orders.
-     */
-    boolean isReserved() {
-        return rules.since(RuleLevel.V0_9);
     }
 
     /** Whether the account may have one more open order. */
@@ -52,20 +45,18 @@ final class Capacity {
     boolean hasStop(
         final Account account, final Instrument instrument, final boolean rising, final long triggerTicks, final boolean trailing,
         final Order original) {
-        if (trailing && isReserved()) {
-            return hasTrailing(account, instrument, original);
-        }
         if (trailing) {
-            final boolean frees = original != null && original.location == OrderLocation.PARKED &&
-                original.details.trailingDeltaBasisPoints != 0;
-            final int others = listedOrders - (frees ? 1 : 0);
-            return instrument.stops.trailingCount() + others < limits.of(Limit.TRAILING_ORDERS) &&
-                instrument.stops.trailingCount(account.master) + others < limits.of(Limit.TRAILING_ORDERS_PER_ACCOUNT);
+            return hasTrailing(account, instrument, original);
         }
         return hasRoom(account, original) || instrument.stops.parked.level(StopBook.side(rising), triggerTicks) != OrderBook.NONE;
     }
 
-    /** Whether the instrument has a place for one more trailing stop. Pending ones hold theirs from their acceptance on. */
+    /** Whether a pending order of a list has room. A trailing stop holds its place from its acceptance on. */
+    boolean hasPending(final Account account, final Instrument instrument, final boolean trailing) {
+        return !trailing || hasTrailing(account, instrument, null);
+    }
+
+    /** Whether the instrument has a place for one more trailing stop. */
     boolean hasTrailing(final Account account, final Instrument instrument, final Order original) {
         final boolean frees = original != null && original.details.trailingDeltaBasisPoints != 0 &&
             (original.location == OrderLocation.PARKED || original.isPending());

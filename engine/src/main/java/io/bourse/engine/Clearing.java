@@ -39,8 +39,8 @@ public interface Clearing {
         return false;
     }
 
-    /** Checks the optional terms of an order whose type is valid. Returns null if the product has them under these rules. */
-    default RejectReason checkTerms(final OrderRequest request, final RuleLevel level) {
+    /** Checks the optional terms of an order whose type is valid. Returns null if the product has them. */
+    default RejectReason checkTerms(final OrderRequest request) {
         return request.flags == 0 ? null : RejectReason.INVALID_ORDER_FLAGS;
     }
 

@@ -17,13 +17,10 @@ final class ClientSessions implements DueTask {
     private final IntrusiveList<ClientSession> byAge = new IntrusiveList<>();
     private final Shares shares;
     private final Limits limits;
-    private final Rules rules;
     /** No session that is disconnected was last used before this time. Derived: it only saves searches. */
     private long unusedSinceNs;
 
-    ClientSessions(
-        final Gateways gateways, final MassCancels massCancels, final Shares shares, final Limits limits, final Rules rules) {
-        this.rules = rules;
+    ClientSessions(final Gateways gateways, final MassCancels massCancels, final Shares shares, final Limits limits) {
         this.limits = limits;
         this.gateways = gateways;
         this.massCancels = massCancels;
@@ -137,8 +134,7 @@ final class ClientSessions implements DueTask {
                     if (steps == limit) {
                         return steps;
                     }
-                    steps += rules.since(RuleLevel.V0_11) ?
-                        Math.clamp(session.account.master.openOrderCount, 1, limit - steps) : 1;
+                    steps += Math.clamp(session.account.master.openOrderCount, 1, limit - steps);
                     disconnect(session);
                     massCancels.ofSession(session.account, session.sessionId, true, CloseReason.DISCONNECT);
                 }

@@ -3,19 +3,17 @@ package io.bourse.engine;
 import java.util.Arrays;
 
 /** Commands of the operator that define and remove assets and instruments. */
-final class Definitions {
+class Definitions {
     private static final int DECIMALS_MAX = 18;
 
     private final EngineListener listener;
     private final Ledger ledger;
     private final InstrumentTable instruments;
-    private final Rules rules;
 
-    Definitions(final EngineListener listener, final Ledger ledger, final InstrumentTable instruments, final Rules rules) {
+    Definitions(final EngineListener listener, final Ledger ledger, final InstrumentTable instruments) {
         this.listener = listener;
         this.ledger = ledger;
         this.instruments = instruments;
-        this.rules = rules;
     }
 
     RejectReason defineAsset(final long symbol0, final long symbol1, final int decimals, final CommandResult result) {
@@ -53,7 +51,7 @@ final class Definitions {
         if (!isConsistent(definition) || quoteUnitsPerTickLot < 1 || !fits(definition, quoteUnitsPerTickLot)) {
             return RejectReason.INVALID_DEFINITION;
         }
-        if (rules.since(RuleLevel.V0_9) && definition.makerFeePpm + definition.takerFeePpm < 0) {
+        if (!isFunded(definition)) {
             return RejectReason.UNFUNDED_REBATE;
         }
         final InstrumentState state = InstrumentState.of(definition.initialState);
@@ -72,7 +70,7 @@ final class Definitions {
         if (!clearing.allows(instrument, instrument.maxPriceTicks, instrument.maxQuantityLots)) {
             return RejectReason.OVERFLOW;
         }
-        instrument.isUnused = rules.since(RuleLevel.V0_9);
+        instrument.isUnused = true;
         instruments.add(instrument);
         instrument.referenceWindow(definition.referenceWindowMs);
         result.subjectId = instrument.instrumentId;
@@ -110,6 +108,11 @@ final class Definitions {
         result.subjectId = instrumentId;
         listener.onInstrumentRemoved(instrument);
         return null;
+    }
+
+    /** Whether the taker's fee pays for the maker's rebate. */
+    boolean isFunded(final InstrumentDefinition definition) {
+        return definition.makerFeePpm + definition.takerFeePpm >= 0;
     }
 
     /** Quote minor units of one lot at one tick; 0 if that is not a whole number or does not fit. */

@@ -3,7 +3,7 @@ package io.bourse.engine;
 import java.util.Arrays;
 
 /** Work that every command and timer does first: expiries, dead-man timers, lost clients and deadlines of instruments. */
-final class DueWork {
+class DueWork {
     /** After this time without use, client sessions and quote sets are removed from a crowded table. It outlasts holidays. */
     private static final long UNUSED_NS = 7 * 86_400_000_000_000L;
 
@@ -12,18 +12,16 @@ final class DueWork {
     private final TriggeredStops triggered;
     private final ClientSessions clientSessions;
     private final QuoteSets quoteSets;
-    private final Rules rules;
     private DueTask[] tasks = {};
 
     DueWork(
         final Limits limits, final Expiries expiries, final TriggeredStops triggered, final ClientSessions clientSessions,
-        final QuoteSets quoteSets, final Rules rules) {
+        final QuoteSets quoteSets) {
         this.limits = limits;
         this.expiries = expiries;
         this.triggered = triggered;
         this.clientSessions = clientSessions;
         this.quoteSets = quoteSets;
-        this.rules = rules;
     }
 
     DueWork add(final DueTask task) {
@@ -38,11 +36,13 @@ final class DueWork {
         if (expiries.alarm.dueNs <= nowNs) {
             runTasks(nowNs);
         }
-        if (rules.since(RuleLevel.V0_9)) {
-            clientSessions.reclaim(nowNs - UNUSED_NS);
-            quoteSets.reclaim(nowNs - UNUSED_NS);
-        }
+        reclaim(nowNs - UNUSED_NS);
         triggered.beginCommand();
+    }
+
+    void reclaim(final long untilNs) {
+        clientSessions.reclaim(untilNs);
+        quoteSets.reclaim(untilNs);
     }
 
     /** Apart from {@link #run}, so that what every command executes has no loops. */

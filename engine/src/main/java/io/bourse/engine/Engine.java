@@ -29,6 +29,7 @@ public final class Engine {
 
     private final EngineListener listener;
     private final Rules rules;
+    private final EarlierRules earlier;
     private final Limits limits;
     private final LimitCommands limitCommands;
     private final Hashing hashing = new Hashing();
@@ -76,48 +77,44 @@ public final class Engine {
         limits = new Limits(firstLimits);
         this.listener = listener;
         rules = new Rules(level);
-        final Shares shares = new Shares(rules);
+        earlier = new EarlierRules(rules, listener, limits, orders, expiries);
+        final Shares shares = earlier.shares();
         gateways = new Gateways(limits, expiries.alarm);
         ledger = new Ledger(limits, listener, hashing, shares);
-        instruments = new InstrumentTable(limits, orders, listener, expiries, new SpotClearing(ledger, rules));
+        instruments = new InstrumentTable(limits, orders, listener, expiries, earlier.spotClearing(ledger));
         triggered = new TriggeredStops(instruments, limits);
         final TouchedBooks touched = new TouchedBooks();
         final UnexpiredOrders live = new UnexpiredOrders(expiries, orders);
-        final Capacity capacity = new Capacity(limits, orders, rules, shares);
+        final Capacity capacity = earlier.capacity(shares);
         final OrderLists lists = new OrderLists(orders);
-        final OrderLifecycle lifecycle = new OrderLifecycle(listener, orders, expiries, triggered, touched, lists, rules);
-        final MassCancels massCancels = new MassCancels(orders, lifecycle);
-        final MarginChecks margins = new MarginChecks(orders, lifecycle, expiries, rules);
-        quoteSets = new QuoteSets(massCancels, instruments, orders, expiries, rules, shares, limits);
-        final Trades trades = new Trades(listener, lifecycle, quoteSets, expiries, rules);
-        matcher = new Matcher(
-            listener, instruments, orders, lifecycle, margins, triggered, trades, touched, live, capacity, quoteSets);
-        activations = new Activations(listener, lifecycle, expiries, triggered, lists, capacity, matcher, margins);
+        final OrderLifecycle lifecycle = new OrderLifecycle(listener, orders, expiries, triggered, touched, lists);
+        final MassCancels massCancels = earlier.massCancels(lifecycle);
+        final MarginChecks margins = earlier.marginChecks(lifecycle);
+        quoteSets = earlier.quoteSets(massCancels, instruments, shares);
+        final Trades trades = earlier.trades(lifecycle, quoteSets);
+        matcher = earlier.matcher(instruments, lifecycle, margins, triggered, trades, touched, live, capacity, quoteSets);
+        activations = earlier.activations(lifecycle, triggered, lists, capacity, matcher, margins);
         delistings = new Delistings(instruments, orders, lifecycle, limits, expiries.alarm);
-        final InstrumentCommands instrumentCommands = new InstrumentCommands(
-            listener, instruments, new Misfits(ledger, orders, lifecycle), delistings, expiries,
-            new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered, margins), rules);
+        final InstrumentCommands instrumentCommands = earlier.instrumentCommands(
+            instruments, new Misfits(ledger, orders, lifecycle), delistings,
+            new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered, margins));
         blockedSessions = new BlockedSessions(limits, hashing);
-        clientSessions = new ClientSessions(gateways, massCancels, shares, limits, rules);
+        clientSessions = new ClientSessions(gateways, massCancels, shares, limits);
         accountCommands = new AccountCommands(
-            listener, ledger, instruments, orders, massCancels, blockedSessions, deadManTimers, clientSessions, limits, rules);
-        dueWork = new DueWork(limits, expiries, triggered, clientSessions, quoteSets, rules)
-            .add(lifecycle).add(accountCommands).add(clientSessions).add(instrumentCommands).add(delistings);
-        final OrderValidator validator =
-            new OrderValidator(expiries, live, capacity, blockedSessions, storage, rules, margins);
-        final Amendments amendments =
-            new Amendments(lists, expiries, live, capacity, margins, lifecycle, matcher);
-        orderCommands =
-            new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live, rules);
+            listener, ledger, instruments, orders, massCancels, blockedSessions, deadManTimers, clientSessions, limits);
+        dueWork = earlier.dueWork(triggered, clientSessions, quoteSets).add(lifecycle)
+            .add(earlier.cancellingTask(accountCommands)).add(earlier.cancellingTask(clientSessions))
+            .add(instrumentCommands).add(delistings);
+        final OrderValidator validator = new OrderValidator(expiries, live, capacity, blockedSessions, storage, margins);
+        final Amendments amendments = new Amendments(lists, expiries, live, capacity, margins, lifecycle, matcher);
+        orderCommands = earlier.orderCommands(ledger, instruments, lists, validator, amendments, lifecycle, matcher, live);
         orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher);
-        quoteCommands = new QuoteCommands(listener, ledger, instruments, orders, validator, amendments, lifecycle,
-            orderCommands, quoteSets, rules);
-        transfers = new Transfers(
-            limits, listener, ledger, new TransferWindow(limits, hashing, expiries, rules, shares), rules, shares);
+        quoteCommands = earlier.quoteCommands(ledger, instruments, validator, amendments, lifecycle, orderCommands, quoteSets);
+        transfers = earlier.transfers(ledger, hashing, shares);
         nonces = new Nonces(limits, ledger, hashing);
         cycle = new CommandCycle(listener, gateways, expiries, dueWork, triggered, activations, matcher);
         result = cycle.result;
-        final Definitions definitions = new Definitions(listener, ledger, instruments, rules);
+        final Definitions definitions = earlier.definitions(ledger, instruments);
         limitCommands = new LimitCommands(
             limits, ledger, instruments, orders, gateways, transfers, blockedSessions, clientSessions, quoteSets);
         accounts = new AccountOperations(cycle, ledger, accountCommands, transfers,
@@ -125,7 +122,7 @@ public final class Engine {
         markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands);
         extensions = new Extensions(ledger, dueWork, expiries.alarm,
             new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher,
-                instrumentCommands, rules));
+                instrumentCommands));
         state = newState();
         sampler = new EarlierFormat(rules, stateHash);
     }
@@ -164,12 +161,7 @@ public final class Engine {
 
     /** Executes all later commands by the rules of a level, unless newer ones are in force. There is no event. */
     public void raiseRuleLevel(final RuleLevel level) {
-        if (!rules.since(level)) {
-            if (!rules.since(RuleLevel.V0_9)) {
-                quoteSets.markAllUsed();
-            }
-            rules.level = level;
-        }
+        earlier.raise(level, ledger, instruments, transfers.window());
     }
 
     /** What {@link AccountOperations#declareExchangeKind} has declared. */

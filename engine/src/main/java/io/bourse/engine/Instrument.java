@@ -41,7 +41,7 @@ public final class Instrument {
     long auctionEndNs;
     /** When the indicative price of an auction is published next; 0: nothing has changed. */
     long indicationNs;
-    /** It has never accepted an order. Not known, and so false, if it was defined by the rules of 0.8. */
+    /** It has never accepted an order. It is false if its snapshot did not say. */
     boolean isUnused;
     InstrumentState state;
     Clearing clearing;

@@ -1,27 +1,25 @@
 package io.bourse.engine;
 
 /** Changes the state, the reference price and the rules of instruments, by command or when their time has come. */
-final class InstrumentCommands implements DueTask {
+class InstrumentCommands implements DueTask {
     private final EngineListener listener;
     private final InstrumentTable instruments;
     private final Misfits misfits;
     private final Delistings delistings;
     private final Expiries expiries;
     private final Auctions auctions;
-    private final Rules rules;
     /** The change that is being reported, with a value for every rule. */
     private final InstrumentChange complete = new InstrumentChange();
 
     InstrumentCommands(
         final EngineListener listener, final InstrumentTable instruments, final Misfits misfits, final Delistings delistings,
-        final Expiries expiries, final Auctions auctions, final Rules rules) {
+        final Expiries expiries, final Auctions auctions) {
         this.listener = listener;
         this.instruments = instruments;
         this.misfits = misfits;
         this.delistings = delistings;
         this.expiries = expiries;
         this.auctions = auctions;
-        this.rules = rules;
     }
 
     RejectReason setState(final int instrumentId, final int stateCode, final CommandResult result) {
@@ -78,7 +76,7 @@ final class InstrumentCommands implements DueTask {
         if (unsuited != null) {
             return unsuited;
         }
-        if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, Fees.defaultTiers(instrument),
+        if (!areFunded(instrument, Fees.defaultTiers(instrument),
             (int) change.after(InstrumentRule.MAKER_FEE_PPM, instrument),
             (int) change.after(InstrumentRule.TAKER_FEE_PPM, instrument))) {
             return RejectReason.UNFUNDED_REBATE;
@@ -123,7 +121,7 @@ final class InstrumentCommands implements DueTask {
         if (!Fees.isTier(feeTier) || !Fees.isMakerRate(makerFeePpm) || !Fees.isTakerRate(takerFeePpm)) {
             return RejectReason.INVALID_SETTING;
         }
-        if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, 1 << feeTier, makerFeePpm, takerFeePpm)) {
+        if (!areFunded(instrument, 1 << feeTier, makerFeePpm, takerFeePpm)) {
             return RejectReason.UNFUNDED_REBATE;
         }
         instrument.makerFeesPpm[feeTier] = makerFeePpm;
@@ -136,11 +134,12 @@ final class InstrumentCommands implements DueTask {
         return null;
     }
 
+    boolean areFunded(final Instrument instrument, final int tiers, final int makerFeePpm, final int takerFeePpm) {
+        return Fees.areFunded(instrument, tiers, makerFeePpm, takerFeePpm);
+    }
+
     /** An announcement is reported with the present value of each rule that it keeps, so a new value makes that report wrong. */
-    private void repeatAnnouncement(final Instrument instrument) {
-        if (!rules.since(RuleLevel.V0_12)) {
-            return;
-        }
+    void repeatAnnouncement(final Instrument instrument) {
         if (instrument.announcedChange() != null) {
             listener.onInstrumentChanged(completeAnnounced(instrument), false);
         }
@@ -175,8 +174,12 @@ final class InstrumentCommands implements DueTask {
     }
 
     /** An auction has no band, so one that would end far from the reference goes on, until others or the operator react. */
+    boolean extendsInterruption(final Instrument instrument) {
+        return instrument.interruptionMs != 0 && auctions.wouldEndFarAway(instrument);
+    }
+
     private void endInterruption(final Instrument instrument) {
-        if (rules.since(RuleLevel.V0_9) && instrument.interruptionMs != 0 && auctions.wouldEndFarAway(instrument)) {
+        if (extendsInterruption(instrument)) {
             instruments.interrupt(instrument);
         } else {
             enter(instrument, InstrumentState.TRADING);
@@ -204,11 +207,13 @@ final class InstrumentCommands implements DueTask {
         instrument.clearing.onStateChanged(instrument);
         if (state == InstrumentState.CLOSED) {
             expiries.endSession(instrument);
-        } else if (state == InstrumentState.DELISTED && rules.since(RuleLevel.V0_11)) {
-            delistings.onDelisted(instrument);
         } else if (state == InstrumentState.DELISTED) {
-            misfits.cancel(instrument, Misfits.Kind.ANY, CloseReason.DELISTED);
+            onDelisted(instrument);
         }
+    }
+
+    void onDelisted(final Instrument instrument) {
+        delistings.onDelisted(instrument);
     }
 
     private InstrumentChange completeAnnounced(final Instrument instrument) {

@@ -4,7 +4,7 @@ import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
 /** Asks the {@link Margining} of an instrument about orders and fills, and cuts or ends the orders that it does not allow. */
-final class MarginChecks {
+class MarginChecks {
     /** The most resting orders that one liquidation order meets. */
     private static final int FORCED_MAKERS_MAX = 100;
     /** The most resting orders that count towards the minimum quantity of an order, or towards all of a FOK order. */
@@ -15,13 +15,11 @@ final class MarginChecks {
     private final OpenOrders orders;
     private final OrderLifecycle lifecycle;
     private final Expiries expiries;
-    private final Rules rules;
 
-    MarginChecks(final OpenOrders orders, final OrderLifecycle lifecycle, final Expiries expiries, final Rules rules) {
+    MarginChecks(final OpenOrders orders, final OrderLifecycle lifecycle, final Expiries expiries) {
         this.orders = orders;
         this.lifecycle = lifecycle;
         this.expiries = expiries;
-        this.rules = rules;
     }
 
     RejectReason checkEntry(
@@ -58,17 +56,17 @@ final class MarginChecks {
     }
 
     boolean onlyReduces(final Instrument instrument, final int flags) {
-        return hasMarginSince011(instrument) && OrderFlags.onlyReduces(flags);
+        return hasMargin(instrument) && OrderFlags.onlyReduces(flags);
     }
 
     /** The band of a perpetual bounds only how far an order reaches into the other side, so a distant target can rest. */
     boolean isExemptFromBand(final Instrument instrument, final Side side, final long limitTicks) {
-        return hasMarginSince011(instrument) && UnexpiredOrders.isWithin(limitTicks, side, instrument.reference.ticks());
+        return hasMargin(instrument) && UnexpiredOrders.isWithin(limitTicks, side, instrument.reference.ticks());
     }
 
     /** Whether it is a liquidation order, which has bounds of its own in place of the price band. */
     boolean isForced(final Order order) {
-        return hasMarginSince011(order.instrument) && (order.flags() & OrderFlags.LIQUIDATION) != 0;
+        return hasMargin(order.instrument) && (order.flags() & OrderFlags.LIQUIDATION) != 0;
     }
 
     /** Whether a taker that has met this many makers must leave the rest to a later order. */
@@ -78,7 +76,7 @@ final class MarginChecks {
 
     /** Whether it is a stop that must stay in force until it has closed its lots. */
     boolean isProtectiveStop(final Order order) {
-        return order.orderType.isStop() && hasMarginSince011(order.instrument) && order.protectsPosition();
+        return order.orderType.isStop() && hasMargin(order.instrument) && order.protectsPosition();
     }
 
     /** The limit of such a stop, on the price step. It stays clear of prices at which the stop would expire. */
@@ -93,7 +91,7 @@ final class MarginChecks {
 
     /** Where a market stop rests after it has taken all within a limit. The next order must not get that limit. */
     long restingLimit(final Order order, final long limitTicks) {
-        return rules.since(RuleLevel.V0_12) ? protectiveLimit(order, order.instrument.reference.ticks()) : limitTicks;
+        return protectiveLimit(order, order.instrument.reference.ticks());
     }
 
     /**
@@ -101,7 +99,7 @@ final class MarginChecks {
      * that must give way, or null.
      */
     Order ownObstacle(final Order maker, final Order taker) {
-        if (maker.account != taker.account || !rules.since(RuleLevel.V0_12)) {
+        if (maker.account != taker.account) {
             return null;
         }
         if (closesLots(taker)) {
@@ -116,8 +114,7 @@ final class MarginChecks {
 
     /** Whether a triggered stop has nothing to close yet, and must wait for a fill of its entry. */
     boolean awaitsEntry(final Order order) {
-        final Instrument instrument = order.instrument;
-        return !instrument.clearing.isPrefunded() && rules.since(RuleLevel.V0_12) && margining(instrument).awaitsEntry(order);
+        return hasMargin(order.instrument) && margining(order.instrument).awaitsEntry(order);
     }
 
     /** Returns why a list that has passed the checks of its orders may not enter the market of a perpetual, or null. */
@@ -127,9 +124,8 @@ final class MarginChecks {
         return reason == null ? margining(instrument).checkExits(account, instrument, type.hasPair() ? 2 : 1) : reason;
     }
 
-    /** Whether the instrument has margin, under the rules that keep a position protected. */
-    boolean hasMarginSince011(final Instrument instrument) {
-        return !instrument.clearing.isPrefunded() && rules.since(RuleLevel.V0_11);
+    boolean hasMargin(final Instrument instrument) {
+        return !instrument.clearing.isPrefunded();
     }
 
     /**
@@ -207,7 +203,7 @@ final class MarginChecks {
     /** Whether a taker would trade this many lots. Any fill may be refused, so they are all rehearsed in their order. */
     boolean covers(final Order taker, final long wantedLots, final long limitTicks) {
         final long takerPrepaid = Fees.prepaid(taker);
-        final long lots = rehearse(taker, wantedLots, limitTicks);
+        final long lots = rehearse(taker, wantedLots, limitTicks, REHEARSED_MAKERS_MAX);
         Fees.restorePrepaid(taker, takerPrepaid);
         margining(taker.instrument).undoFills();
         return lots >= wantedLots;
@@ -225,10 +221,10 @@ final class MarginChecks {
         return (Margining) instrument.clearing;
     }
 
-    private long rehearse(final Order taker, final long wantedLots, final long limitTicks) {
+    long rehearse(final Order taker, final long wantedLots, final long limitTicks, final int makersMax) {
         final OrderBook book = taker.instrument.book;
         long tradedLots = 0;
-        int makersLeft = rules.since(RuleLevel.V0_11) ? REHEARSED_MAKERS_MAX : Integer.MAX_VALUE;
+        int makersLeft = makersMax;
         int slot = book.firstWithin(taker.side.opposite(), limitTicks);
         for (; slot != OrderBook.NONE && tradedLots < wantedLots; slot = nextWithin(book, slot, taker.side, limitTicks)) {
             if (makersLeft == 0) {

@@ -21,12 +21,11 @@ public final class MarginOperations {
     private final TriggeredStops triggered;
     private final Matcher matcher;
     private final InstrumentCommands instrumentCommands;
-    private final Rules rules;
 
     MarginOperations(
         final CommandCycle cycle, final Definitions definitions, final InstrumentTable instruments, final OpenOrders orders,
         final OrderLifecycle lifecycle, final MassCancels massCancels, final TriggeredStops triggered, final Matcher matcher,
-        final InstrumentCommands instrumentCommands, final Rules rules) {
+        final InstrumentCommands instrumentCommands) {
         this.cycle = cycle;
         this.definitions = definitions;
         this.instruments = instruments;
@@ -36,12 +35,6 @@ public final class MarginOperations {
         this.triggered = triggered;
         this.matcher = matcher;
         this.instrumentCommands = instrumentCommands;
-        this.rules = rules;
-    }
-
-    /** Whether the rules that came with a level are in force. */
-    public boolean since(final RuleLevel first) {
-        return rules.since(first);
     }
 
     /** Defines an instrument like the operator's command. The caller has checked the symbol, which spot need not allow. */
@@ -125,12 +118,7 @@ public final class MarginOperations {
         lifecycle.cut(order, remainingLots);
     }
 
-    /** Cancels the orders of an account in an instrument because of a liquidation, and returns their number. */
-    public int cancelAll(final Account account, final Instrument instrument) {
-        return massCancels.some(account, instrument.instrumentId, null, 0, false, CloseReason.LIQUIDATION);
-    }
-
-    /** The same, except for reduce-only orders and the stops that would close lots. */
+    /** Cancels the orders of a liquidated account in an instrument that protect no position, and returns their number. */
     public int cancelUnprotective(final Account account, final Instrument instrument) {
         return massCancels.unprotective(account, instrument.instrumentId, 0, CloseReason.LIQUIDATION);
     }

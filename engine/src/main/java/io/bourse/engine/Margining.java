@@ -81,16 +81,11 @@ public interface Margining extends Clearing {
     }
 
     @Override
-    default RejectReason checkTerms(final OrderRequest request, final RuleLevel level) {
-        if (!OrderFlags.suit(request, level)) {
+    default RejectReason checkTerms(final OrderRequest request) {
+        if (!OrderFlags.suit(request)) {
             return RejectReason.INVALID_ORDER_FLAGS;
         }
         return (request.quoteAmount | request.displayLots) == 0 ? null : RejectReason.NOT_ALLOWED_ON_PERPETUAL;
-    }
-
-    @Override
-    default RejectReason checkList() {
-        return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
     }
 
     /** The mark price takes the place of averages and interruptions, and positions may hold any earlier price. */

@@ -6,7 +6,7 @@ import io.bourse.engine.book.Side;
  * Cancels several open orders of an account, lowest id first, including parked stops. An order of a list is cancelled with its
  * whole list.
  */
-final class MassCancels {
+class MassCancels {
     private final OpenOrders orders;
     private final OrderLifecycle lifecycle;
 

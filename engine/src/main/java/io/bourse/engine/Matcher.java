@@ -5,7 +5,7 @@ import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
 /** Executes orders that have passed the checks: locks their money, parks, matches, rests or ends them. */
-final class Matcher implements BookListener {
+class Matcher implements BookListener {
     private final EngineListener listener;
     private final InstrumentTable instruments;
     private final OpenOrders orders;
@@ -16,7 +16,6 @@ final class Matcher implements BookListener {
     private final TouchedBooks touched;
     private final SelfTrades selfTrades;
     private final UnexpiredOrders live;
-    private final Capacity capacity;
     final QuoteSets quoteSets;
     /** Instrument whose book is being matched or flushed. */
     private Instrument current;
@@ -32,7 +31,7 @@ final class Matcher implements BookListener {
     Matcher(
         final EngineListener listener, final InstrumentTable instruments, final OpenOrders orders, final OrderLifecycle lifecycle,
         final MarginChecks margins, final TriggeredStops triggered, final Trades trades, final TouchedBooks touched,
-        final UnexpiredOrders live, final Capacity capacity, final QuoteSets quoteSets) {
+        final UnexpiredOrders live, final QuoteSets quoteSets) {
         this.listener = listener;
         this.instruments = instruments;
         this.orders = orders;
@@ -42,7 +41,6 @@ final class Matcher implements BookListener {
         this.trades = trades;
         this.touched = touched;
         this.live = live;
-        this.capacity = capacity;
         selfTrades = new SelfTrades(listener, lifecycle);
         this.quoteSets = quoteSets;
     }
@@ -197,7 +195,7 @@ final class Matcher implements BookListener {
     }
 
     private boolean covers(final Order order, final long lots, final long limitTicks) {
-        if (margins.hasMarginSince011(current) && !live.levelsCover(order, lots, limitTicks)) {
+        if (margins.hasMargin(current) && !live.levelsCover(order, lots, limitTicks)) {
             return false;
         }
         return current.clearing.isPrefunded() ? live.covers(order, lots, limitTicks) : margins.covers(order, lots, limitTicks);
@@ -366,7 +364,7 @@ final class Matcher implements BookListener {
     }
 
     /** Why the unfilled part expires; null if it rests. */
-    private CloseReason expiryReason(final Order order, final boolean outsideBand) {
+    CloseReason expiryReason(final Order order, final boolean outsideBand) {
         if (refusal != null) {
             return refusal;
         }
@@ -380,12 +378,7 @@ final class Matcher implements BookListener {
             return live.best(order.instrument.book, order.side.opposite()) == OrderBook.NONE
                 ? CloseReason.NO_LIQUIDITY : CloseReason.PRICE_RANGE;
         }
-        if (!order.timeInForce.mayRest()) {
-            return CloseReason.IMMEDIATE_OR_CANCEL;
-        }
-        // The limit of levels was checked at entry, except for parked orders.
-        return order.triggered && !capacity.isReserved() &&
-            !capacity.hasLevel(order.account, order.instrument, order.side, order.priceTicks, null) ? CloseReason.CAPACITY : null;
+        return order.timeInForce.mayRest() ? null : CloseReason.IMMEDIATE_OR_CANCEL;
     }
 
     private void rest(final Order order) {

@@ -24,7 +24,7 @@ public final class Order extends Keyed {
     /** Remaining reservation, see {@link Clearing}. */
     long locked;
     long timestampNs;
-    /** Time of its last report; 0 by the rules of 0.8, whose snapshots lack it. */
+    /** Time of its last report; 0 if that is not known. */
     long updatedNs;
     long sessionId;
     /** See {@link #reportNumber()}. */

@@ -4,7 +4,7 @@ import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
 /** Commands for single orders: finds the order, checks the request, then executes it. */
-final class OrderCommands {
+class OrderCommands {
     private static final int REPLACE_MODES =
         Engine.REPLACE_CANCEL_REGARDLESS | Engine.REPLACE_KEEP_TOTAL | Engine.REPLACE_ONLY_UNFILLED;
 
@@ -17,14 +17,13 @@ final class OrderCommands {
     private final OrderLifecycle lifecycle;
     private final Matcher matcher;
     private final UnexpiredOrders live;
-    private final Rules rules;
     /** A request whose limit or quantity the engine has calculated. The caller's request is never changed. */
     private final OrderRequest calculated = new OrderRequest();
 
     OrderCommands(
         final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders, final OrderLists lists,
         final OrderValidator validator, final Amendments amendments, final OrderLifecycle lifecycle, final Matcher matcher,
-        final UnexpiredOrders live, final Rules rules) {
+        final UnexpiredOrders live) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
@@ -34,7 +33,6 @@ final class OrderCommands {
         this.lifecycle = lifecycle;
         this.matcher = matcher;
         this.live = live;
-        this.rules = rules;
     }
 
     RejectReason enter(
@@ -82,9 +80,8 @@ final class OrderCommands {
     }
 
     /** A request that the product does not allow stays as it is, so that its check rejects it. */
-    private boolean isByAmount(final OrderRequest request, final Instrument instrument) {
-        return request.isMarketByAmount() && rules.since(RuleLevel.V0_9) &&
-            instrument.clearing.checkTerms(request, rules.level) == null;
+    boolean isByAmount(final OrderRequest request, final Instrument instrument) {
+        return request.isMarketByAmount() && instrument.clearing.checkTerms(request) == null;
     }
 
     /**
@@ -156,10 +153,14 @@ final class OrderCommands {
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        if (orders.isOfOther(order, newId)) {
-            return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
-        }
-        if (priceTicks == Engine.ONLY_LOWER && rules.since(RuleLevel.V0_9)) {
+        return orders.isOfOther(order, newId)
+            ? RejectReason.DUPLICATE_CLIENT_ORDER_ID : amend(order, priceTicks, quantityLots, newId, result);
+    }
+
+    RejectReason amend(
+        final Order order, final long priceTicks, final long quantityLots, final ClientOrderId newId,
+        final CommandResult result) {
+        if (priceTicks == Engine.ONLY_LOWER) {
             return quantityLots >= order.quantityLots
                 ? RejectReason.INVALID_QUANTITY : amendments.amend(order, order.priceTicks, quantityLots, newId, result);
         }
@@ -167,8 +168,8 @@ final class OrderCommands {
             order, given(priceTicks, order.priceTicks), given(quantityLots, order.quantityLots), newId, result);
     }
 
-    private long given(final long value, final long present) {
-        return value == Engine.UNCHANGED && rules.since(RuleLevel.V0_9) ? present : value;
+    private static long given(final long value, final long present) {
+        return value == Engine.UNCHANGED ? present : value;
     }
 
     /** Checks the new order completely before the original is changed. */

@@ -15,9 +15,7 @@ public final class OrderFlags {
     /** A stop that is not triggered while the last price is outside the price range around the mark price. */
     public static final int PRICE_PROTECT = 32;
 
-    /** The flags that a request may have, under the rules of 0.10 and now. */
-    private static final int OF_0_10 = REDUCE_ONLY | CLOSE_POSITION | TRIGGER_ON_MARK;
-    private static final int OF_REQUESTS = OF_0_10 | ENDS_WITH_POSITION | PRICE_PROTECT;
+    private static final int OF_REQUESTS = REDUCE_ONLY | CLOSE_POSITION | TRIGGER_ON_MARK | ENDS_WITH_POSITION | PRICE_PROTECT;
     private static final int OF_STOPS = CLOSE_POSITION | TRIGGER_ON_MARK | PRICE_PROTECT;
 
     private OrderFlags() {
@@ -41,13 +39,11 @@ public final class OrderFlags {
     }
 
     /** Whether the flags of a request suit its other terms. */
-    static boolean suit(final OrderRequest request, final RuleLevel level) {
+    static boolean suit(final OrderRequest request) {
         final int flags = request.flags;
         final OrderType type = OrderType.of(request.orderType);
         final boolean isTrailing = request.trailingDeltaBasisPoints != 0;
-        final int earlier = isTrailing ? REDUCE_ONLY : OF_0_10;
-        final int known = level.compareTo(RuleLevel.V0_11) >= 0 ? OF_REQUESTS : earlier;
-        final int allowed = type.isStop() ? known : known & ~OF_STOPS;
+        final int allowed = type.isStop() ? OF_REQUESTS : OF_REQUESTS & ~OF_STOPS;
         if ((flags & ~allowed) != 0) {
             return false;
         }

@@ -8,20 +8,18 @@ final class OrderLifecycle implements DueTask {
     private final TriggeredStops triggered;
     private final TouchedBooks touched;
     private final OrderLists lists;
-    private final Rules rules;
     final Exits exits;
     private long cancelledCount;
 
     OrderLifecycle(
         final EngineListener listener, final OpenOrders orders, final Expiries expiries,
-        final TriggeredStops triggered, final TouchedBooks touched, final OrderLists lists, final Rules rules) {
+        final TriggeredStops triggered, final TouchedBooks touched, final OrderLists lists) {
         this.listener = listener;
         this.orders = orders;
         this.expiries = expiries;
         this.triggered = triggered;
         this.touched = touched;
         this.lists = lists;
-        this.rules = rules;
         exits = new Exits(orders, lists, triggered, this);
     }
 
@@ -44,7 +42,7 @@ final class OrderLifecycle implements DueTask {
     /** Assigns the next report number. Must be called before the listener is notified of an event about the order. */
     void report(final Order order) {
         order.reportNumber = ++order.account.reportCount;
-        order.updatedNs = rules.since(RuleLevel.V0_9) ? expiries.nowNs : 0;
+        order.updatedNs = expiries.nowNs;
     }
 
     /** Number of orders ever cancelled. Callers use the difference between two values. */

@@ -45,7 +45,7 @@ public final class OrderRequest {
     public boolean cancelOnDisconnect;
     /** Client order id; empty for none. */
     public final ClientOrderId clientOrderId = new ClientOrderId();
-    /** Labels of the order. Snapshots by the rules of 0.8 lack them. */
+    /** Labels of the order. */
     public final Labels labels = new Labels();
     /** Quote set of a quote; 0 for all other orders. Only {@link QuoteCommands} sets it. */
     int quoteSetId;

@@ -14,7 +14,6 @@ final class OrderValidator {
     private final Capacity capacity;
     private final BlockedSessions blockedSessions;
     private final DiskSpaceReports storage;
-    private final Rules rules;
     private final MarginChecks margins;
     /** Null if all may. */
     private TradingPermission permission;
@@ -27,9 +26,8 @@ final class OrderValidator {
 
     OrderValidator(
         final Expiries expiries, final UnexpiredOrders live, final Capacity capacity,
-        final BlockedSessions blockedSessions, final DiskSpaceReports storage, final Rules rules, final MarginChecks margins) {
+        final BlockedSessions blockedSessions, final DiskSpaceReports storage, final MarginChecks margins) {
         this.margins = margins;
-        this.rules = rules;
         this.expiries = expiries;
         this.live = live;
         this.capacity = capacity;
@@ -81,7 +79,7 @@ final class OrderValidator {
         if (side == null) {
             return RejectReason.INVALID_SIDE;
         }
-        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs, rules);
+        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs);
         if (reason != null) {
             return reason;
         }
@@ -98,8 +96,8 @@ final class OrderValidator {
         }
         reason = idTaken ? RejectReason.DUPLICATE_CLIENT_ORDER_ID
             : checkCount(account, instrument, priceTicks * request.quantityLots * instrument.quoteUnitsPerTickLot, null);
-        final boolean needsPlace = reason == null && request.trailingDeltaBasisPoints != 0 && capacity.isReserved();
-        return needsPlace && !capacity.hasTrailing(account, instrument, null) ? RejectReason.LIMIT_REACHED : reason;
+        final boolean trailing = request.trailingDeltaBasisPoints != 0;
+        return reason == null && !capacity.hasPending(account, instrument, trailing) ? RejectReason.LIMIT_REACHED : reason;
     }
 
     /**
@@ -158,7 +156,7 @@ final class OrderValidator {
             return RejectReason.STORAGE_LOW;
         }
         openNotional = 0;
-        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs, rules);
+        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs);
         if (reason != null) {
             return reason;
         }

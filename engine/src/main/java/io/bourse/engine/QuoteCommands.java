@@ -6,7 +6,7 @@ import io.bourse.engine.book.Side;
  * Replaces the quotes of market makers (docs/clients/market-making.md). Each side of a quote is a resting order that belongs to a
  * quote set. It is found by account, quote set, instrument and side.
  */
-final class QuoteCommands {
+class QuoteCommands {
     private final EngineListener listener;
     private final Ledger ledger;
     private final InstrumentTable instruments;
@@ -16,7 +16,6 @@ final class QuoteCommands {
     private final OrderLifecycle lifecycle;
     private final OrderCommands orderCommands;
     private final QuoteSets quoteSets;
-    private final Rules rules;
     /** The order of a side. Only instrument, price, quantity, session and quote set change. */
     private final OrderRequest request = new OrderRequest();
     /** Results of single sides are not reported. */
@@ -25,7 +24,7 @@ final class QuoteCommands {
     QuoteCommands(
         final EngineListener listener, final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders,
         final OrderValidator validator, final Amendments amendments, final OrderLifecycle lifecycle,
-        final OrderCommands orderCommands, final QuoteSets quoteSets, final Rules rules) {
+        final OrderCommands orderCommands, final QuoteSets quoteSets) {
         this.listener = listener;
         this.ledger = ledger;
         this.instruments = instruments;
@@ -35,7 +34,6 @@ final class QuoteCommands {
         this.lifecycle = lifecycle;
         this.orderCommands = orderCommands;
         this.quoteSets = quoteSets;
-        this.rules = rules;
         request.orderType = OrderType.LIMIT_MAKER.code();
         request.timeInForce = TimeInForce.GTC.code();
         request.cancelOnDisconnect = true;
@@ -83,28 +81,15 @@ final class QuoteCommands {
         return null;
     }
 
-    private RejectReason check(final Quote quote) {
+    RejectReason check(final Quote quote) {
         if (instruments.get(quote.instrumentId) == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
-        }
-        final RejectReason reason = rules.since(RuleLevel.V0_12) ? null : checkSidesBefore012(quote);
-        if (reason != null) {
-            return reason;
         }
         final boolean hasBothSides = quote.bidQuantityLots > 0 && quote.askQuantityLots > 0 && quote.askPriceTicks > 0;
         return hasBothSides && quote.bidPriceTicks >= quote.askPriceTicks ? RejectReason.QUOTE_CROSSED : null;
     }
 
-    /** Under earlier rules, an impossible side rejects the whole request. */
-    private static RejectReason checkSidesBefore012(final Quote quote) {
-        if (quote.bidQuantityLots < 0 || quote.askQuantityLots < 0) {
-            return RejectReason.INVALID_QUANTITY;
-        }
-        final RejectReason ofBid = checkSide(quote.bidPriceTicks, quote.bidQuantityLots);
-        return ofBid == null ? checkSide(quote.askPriceTicks, quote.askQuantityLots) : ofBid;
-    }
-
-    private static RejectReason checkSide(final long priceTicks, final long quantityLots) {
+    static RejectReason checkSide(final long priceTicks, final long quantityLots) {
         if (quantityLots < 0) {
             return RejectReason.INVALID_QUANTITY;
         }

@@ -7,7 +7,7 @@ import io.bourse.engine.collection.IntrusiveList;
  * The quote sets of all accounts and their protection. When a fill reaches a limit of a set, all its quotes are cancelled, and
  * the set accepts no quotes until it is reset. See docs/clients/market-making.md.
  */
-final class QuoteSets {
+class QuoteSets {
     /** Longest window, ns. */
     static final long WINDOW_MAX_NS = 3_600_000_000_000L;
     /** After this time without use, a set without quotes can be replaced by a new one of its account. */
@@ -17,7 +17,6 @@ final class QuoteSets {
     private final InstrumentTable instruments;
     private final OpenOrders orders;
     private final Expiries clock;
-    private final Rules rules;
     private final Shares shares;
     private final Limits limits;
     /** In no visible order: a snapshot changes it. */
@@ -30,13 +29,12 @@ final class QuoteSets {
 
     QuoteSets(
         final MassCancels massCancels, final InstrumentTable instruments, final OpenOrders orders, final Expiries clock,
-        final Rules rules, final Shares shares, final Limits limits) {
+        final Shares shares, final Limits limits) {
         this.limits = limits;
         this.massCancels = massCancels;
         this.instruments = instruments;
         this.orders = orders;
         this.clock = clock;
-        this.rules = rules;
         this.shares = shares;
     }
 
@@ -96,13 +94,6 @@ final class QuoteSets {
         return set;
     }
 
-    /** Counts every set as used now. Snapshots of 0.8 do not say when they were. */
-    void markAllUsed() {
-        for (QuoteSet set = all.first(); set != null; set = set.link.next()) {
-            set.usedNs = clock.nowNs;
-        }
-    }
-
     /** If the table is half full, removes the sets that have no quotes and were not used after a time. */
     void reclaim(final long untilNs) {
         if (count() < limits.quoteSets >> 1 || unusedSinceNs > untilNs) {
@@ -137,13 +128,17 @@ final class QuoteSets {
             shares.allowsFree(count(), limits.of(Limit.QUOTE_SETS), account, ofFamily < Shares.FEW)) {
             return true;
         }
-        for (QuoteSet set = account.firstQuoteSet; set != null && rules.since(RuleLevel.V0_9); set = set.nextOfAccount) {
-            if (clock.nowNs - set.usedNs >= KEPT_NS && !hasQuotes(set)) {
+        for (QuoteSet set = account.firstQuoteSet; set != null; set = set.nextOfAccount) {
+            if (isReplaceable(set)) {
                 remove(set);
                 return true;
             }
         }
         return false;
+    }
+
+    boolean isReplaceable(final QuoteSet set) {
+        return clock.nowNs - set.usedNs >= KEPT_NS && !hasQuotes(set);
     }
 
     private boolean hasQuotes(final QuoteSet set) {
@@ -185,10 +180,7 @@ final class QuoteSets {
         }
         set.fills++;
         set.lots = saturatedSum(set.lots, lots);
-        // Earlier rules do not store this sum, so a member that starts from a snapshot would have another one.
-        if (rules.since(RuleLevel.V0_12)) {
-            set.netLots = quote.side == Side.BUY ? saturatedSum(set.netLots, lots) : -saturatedSum(-set.netLots, lots);
-        }
+        set.netLots = quote.side == Side.BUY ? saturatedSum(set.netLots, lots) : -saturatedSum(-set.netLots, lots);
         if (set.hasReachedLimit()) {
             set.isEnabled = false;
             if (firstTriggered == null) {

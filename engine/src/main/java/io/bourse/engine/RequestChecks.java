@@ -8,8 +8,7 @@ final class RequestChecks {
     }
 
     /** Checks 8 to 18; null if all pass. */
-    static RejectReason check(
-        final OrderRequest request, final Instrument instrument, final Side side, final long nowNs, final Rules rules) {
+    static RejectReason check(final OrderRequest request, final Instrument instrument, final Side side, final long nowNs) {
         final OrderType type = OrderType.of(request.orderType);
         if (type == null) {
             return RejectReason.INVALID_ORDER_TYPE;
@@ -18,11 +17,11 @@ final class RequestChecks {
         if (timeInForce == null || !OrderRules.allowsTimeInForce(request.orderType, request.timeInForce)) {
             return RejectReason.INVALID_TIME_IN_FORCE;
         }
-        final RejectReason unsuited = instrument.clearing.checkTerms(request, rules.level);
+        final RejectReason unsuited = instrument.clearing.checkTerms(request);
         if (unsuited != null) {
             return unsuited;
         }
-        if (!isPreventionValid(request, rules)) {
+        if (!isPreventionValid(request)) {
             return RejectReason.INVALID_SELF_TRADE_PREVENTION;
         }
         final int delta = request.trailingDeltaBasisPoints;
@@ -48,14 +47,12 @@ final class RequestChecks {
         return reason == null ? checkNumbers(request, type, instrument, side) : reason;
     }
 
-    private static boolean isPreventionValid(final OrderRequest request, final Rules rules) {
-        if (request.selfTradePrevention == OrderRequest.ALLOW_SELF_TRADES) {
-            return rules.since(RuleLevel.V0_10);
-        }
+    private static boolean isPreventionValid(final OrderRequest request) {
         if (!OrderRules.allowsAmount(request.selfTradePrevention)) {
             return request.quoteAmount == 0;
         }
-        return SelfTradePrevention.of(request.selfTradePrevention) != null;
+        return request.selfTradePrevention == OrderRequest.ALLOW_SELF_TRADES ||
+            SelfTradePrevention.of(request.selfTradePrevention) != null;
     }
 
     private static RejectReason checkInstructions(

@@ -4,7 +4,7 @@ package io.bourse.engine;
  * Keeps the end of each common table for those who hold little of it, so that a few users cannot take it from all others
  * (docs/clients/limits.md).
  */
-final class Shares {
+class Shares {
     /** In a table that costs no money, a family that has fewer entries holds little. A FIX connection needs two sessions. */
     static final int FEW = 4;
 
@@ -15,23 +15,13 @@ final class Shares {
     /** A family holds little if it has less than its limit divided by this, or nothing. */
     private static final int LITTLE_DIVISOR = 1_000;
 
-    private final Rules rules;
-
-    Shares(final Rules rules) {
-        this.rules = rules;
-    }
-
     /** Whether a family may add an entry to a table whose entries need money. The caller checks the limit of the family. */
     boolean allows(final long count, final int limit, final long ofFamily, final int familyLimit) {
-        return count < limit - limit / RESERVE_DIVISOR ||
-            count < limit && (!rules.since(RuleLevel.V0_9) || ofFamily < Math.max(1, familyLimit / LITTLE_DIVISOR));
+        return count < limit - limit / RESERVE_DIVISOR || count < limit && ofFamily < Math.max(1, familyLimit / LITTLE_DIVISOR);
     }
 
     /** Whether the family of an account may add an entry to a table that costs no money. */
     boolean allowsFree(final int count, final int limit, final Account account, final boolean holdsLittle) {
-        if (!rules.since(RuleLevel.V0_9)) {
-            return count < limit;
-        }
         final int ceiling = holdsLittle ? limit : limit - limit / RESERVE_DIVISOR;
         return count < ceiling - limit / FUNDED_DIVISOR || count < ceiling && account.familyHasMoney();
     }

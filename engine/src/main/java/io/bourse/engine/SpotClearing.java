@@ -3,13 +3,11 @@ package io.bourse.engine;
 import io.bourse.engine.book.Side;
 
 /** A buy reserves the quote asset and a sell the base asset, and a trade exchanges the two at once. */
-final class SpotClearing implements Clearing {
+class SpotClearing implements Clearing {
     private final Ledger ledger;
-    private final Rules rules;
 
-    SpotClearing(final Ledger ledger, final Rules rules) {
+    SpotClearing(final Ledger ledger) {
         this.ledger = ledger;
-        this.rules = rules;
     }
 
     @Override
@@ -39,11 +37,12 @@ final class SpotClearing implements Clearing {
     @Override
     public void chargeFees(final Trade trade) {
         final long base = trade.lots * trade.maker.instrument.lotBaseUnits;
-        final long takerFee = Fees.taker(trade.taker, base, trade.quoteAmount);
-        final Asset takerAsset = ledger.asset(trade.taker.feeAssetId());
-        final long rebateMax = rules.since(RuleLevel.V0_9) ? takerFee : takerFee + takerAsset.feesCollected;
-        trade.takerFee = takerFee;
-        trade.makerFee = Fees.maker(trade.maker, base, trade.quoteAmount, takerAsset, rebateMax);
+        trade.takerFee = Fees.taker(trade.taker, base, trade.quoteAmount);
+        trade.makerFee = makerFee(trade, base, ledger.asset(trade.taker.feeAssetId()), trade.takerFee);
+    }
+
+    long makerFee(final Trade trade, final long base, final Asset takerAsset, final long rebateMax) {
+        return Fees.maker(trade.maker, base, trade.quoteAmount, takerAsset, rebateMax);
     }
 
     @Override

@@ -1,27 +1,25 @@
 package io.bourse.engine;
 
 /** Executes one trade: updates both orders, and has the clearing of their instrument move the money. */
-final class Trades {
+class Trades {
     private final EngineListener listener;
     private final OrderLifecycle lifecycle;
     private final QuoteSets quoteSets;
     private final Expiries expiries;
-    private final Rules rules;
     private final Trade trade = new Trade();
 
     Trades(
         final EngineListener listener, final OrderLifecycle lifecycle, final QuoteSets quoteSets,
-        final Expiries expiries, final Rules rules) {
+        final Expiries expiries) {
         this.listener = listener;
         this.lifecycle = lifecycle;
         this.quoteSets = quoteSets;
         this.expiries = expiries;
-        this.rules = rules;
     }
 
     /** Whether two orders may move the market: set its price, trigger stops or interrupt it. Nobody may do that alone. */
     boolean mayMoveMarket(final Order maker, final Order taker) {
-        return !SelfTrades.isOwn(maker.account, taker) || !rules.since(RuleLevel.V0_9);
+        return !SelfTrades.isOwn(maker.account, taker);
     }
 
     /**

@@ -8,7 +8,7 @@ import io.bourse.engine.collection.IntrusiveList;
  * Deposits, withdrawals and transfers by (paying) account and id. The newest ones are stored with their answers, up to a limit
  * per account and a total limit. Of older ones only the id is kept, see {@link UsedIds}.
  */
-final class TransferWindow {
+class TransferWindow {
     /** Of all families. */
     final IdCount recentIds = new IdCount();
 
@@ -16,18 +16,15 @@ final class TransferWindow {
     private final HashTable<Transfer> byId = new HashTable<>();
     private final Limits limits;
     private final Expiries clock;
-    private final Rules rules;
     private final Shares shares;
     private final IntrusiveList<Transfer> byAge = new IntrusiveList<>();
     private Transfer free;
     private long usedIdCount;
 
-    TransferWindow(
-        final Limits limits, final Hashing hashing, final Expiries clock, final Rules rules, final Shares shares) {
+    TransferWindow(final Limits limits, final Hashing hashing, final Expiries clock, final Shares shares) {
         this.limits = limits;
         this.hashing = hashing;
         this.clock = clock;
-        this.rules = rules;
         this.shares = shares;
     }
 
@@ -70,27 +67,20 @@ final class TransferWindow {
         if (isForgotten(account, high, low)) {
             return RejectReason.ALREADY_EXECUTED;
         }
-        if (rules.since(RuleLevel.V0_9)) {
-            final int recent = account.master.recentIds.at(clock.nowNs);
-            return !isByUser || recent < limits.of(Limit.TRANSFER_IDS_PER_ACCOUNT) &&
-                shares.allows(recentIds.at(clock.nowNs), limits.of(Limit.TRANSFER_IDS), recent,
-                    limits.of(Limit.TRANSFER_IDS_PER_ACCOUNT))
-                ? null : RejectReason.LIMIT_REACHED;
-        }
-        int ofFamily = 0;
-        for (Account member = account.master; member != null; member = member.nextOfFamily) {
-            ofFamily += member.transferCount + (member.usedTransferIds == null ? 0 : member.usedTransferIds.count());
-        }
-        return ofFamily >= limits.of(Limit.TRANSFER_IDS_PER_ACCOUNT) || byId.size() + usedIdCount >= limits.of(Limit.TRANSFER_IDS)
-            ? RejectReason.LIMIT_REACHED : null;
+        return hasRoom(account, isByUser) ? null : RejectReason.LIMIT_REACHED;
+    }
+
+    boolean hasRoom(final Account account, final boolean isByUser) {
+        final int recent = account.master.recentIds.at(clock.nowNs);
+        final int familyLimit = limits.of(Limit.TRANSFER_IDS_PER_ACCOUNT);
+        return !isByUser ||
+            recent < familyLimit && shares.allows(recentIds.at(clock.nowNs), limits.of(Limit.TRANSFER_IDS), recent, familyLimit);
     }
 
     /** Counts a new id that a user has used. */
     void countRecent(final Account account) {
-        if (rules.since(RuleLevel.V0_9)) {
-            account.master.recentIds.increment(clock.nowNs);
-            recentIds.increment(clock.nowNs);
-        }
+        account.master.recentIds.increment(clock.nowNs);
+        recentIds.increment(clock.nowNs);
     }
 
     /** Stores a new id. The caller sets the other fields. */

@@ -4,12 +4,11 @@ import io.bourse.engine.collection.IdTable;
 import io.bourse.engine.collection.IntrusiveList;
 
 /** Deposits, withdrawals in two steps, and transfers between accounts. */
-final class Transfers {
+class Transfers {
     private final EngineListener listener;
     private final Ledger ledger;
     private final TransferWindow window;
     private final Limits limits;
-    private final Rules rules;
     private final Shares shares;
     private final IdTable<Withdrawal> pendingById = new IdTable<>();
     /** Pending withdrawals, lowest id first. */
@@ -20,11 +19,10 @@ final class Transfers {
 
     Transfers(
         final Limits limits, final EngineListener listener, final Ledger ledger, final TransferWindow window,
-        final Rules rules, final Shares shares) {
+        final Shares shares) {
         this.listener = listener;
         this.ledger = ledger;
         this.window = window;
-        this.rules = rules;
         this.shares = shares;
         this.limits = limits;
     }
@@ -77,9 +75,7 @@ final class Transfers {
             return reason;
         }
         final Asset asset = ledger.asset(assetId);
-        final long outstanding = asset.depositsTotal - asset.withdrawalsTotal;
-        final boolean isTotalFull = amount > Long.MAX_VALUE - asset.depositsTotal;
-        if (amount > Ledger.SUPPLY_MAX - outstanding || isTotalFull && !rules.since(RuleLevel.V0_9)) {
+        if (overflows(asset, amount)) {
             return RejectReason.OVERFLOW;
         }
         long held = amount;
@@ -89,9 +85,9 @@ final class Transfers {
         if (held > Ledger.SUPPLY_MAX / limits.of(Limit.SUPPLY_SHARES)) {
             return RejectReason.LIMIT_REACHED;
         }
-        if (isTotalFull) {
+        if (amount > Long.MAX_VALUE - asset.depositsTotal) {
             // Only the difference of the totals is money.
-            asset.depositsTotal = outstanding;
+            asset.depositsTotal -= asset.withdrawalsTotal;
             asset.withdrawalsTotal = 0;
         }
         if (isPlayMoney) {
@@ -102,6 +98,10 @@ final class Transfers {
         ledger.change(account, assetId, amount, 0, BalanceCause.DEPOSIT, 0, 0);
         remember(account, assetId, amount, high, low, result);
         return null;
+    }
+
+    boolean overflows(final Asset asset, final long amount) {
+        return amount > Ledger.SUPPLY_MAX - (asset.depositsTotal - asset.withdrawalsTotal);
     }
 
     RejectReason request(

@@ -18,6 +18,6 @@
  *
  * <p>The subjects share one package, because they work on the fields of {@code Order}, {@code Account} and {@code Instrument},
  * which must not be public. {@code EngineSubjectsTest} lists the classes of each subject, and the subjects that it may use.
- * Every difference to an earlier release is a call of {@code since} with a {@code RuleLevel}.
+ * The classes follow today's rules. {@code EarlierRules} overrides them while the log of an earlier release is replayed.
  */
 package io.bourse.engine;

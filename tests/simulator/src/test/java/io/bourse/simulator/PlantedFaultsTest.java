@@ -77,7 +77,7 @@ final class PlantedFaultsTest {
             new Change("gateway/api/binary/Queries", "knowsAllInstruments = server.catalogue().isRead()",
                 "knowsAllInstruments = true")),
         POSITION_CHANGES_WITHOUT_FILL(PROTOCOLS, "has fills that add up to",
-            new Change("derivatives/ForcedFills", "position.isFund() || !position.market.since011()", "true")),
+            new Change("derivatives/ForcedFills", "if (position.isFund())", "if (true)")),
         GATEWAY_PAUSES_AFTER_HANDOVER(PROTOCOLS, "although only a store may have a fault",
             new Change("client/cluster/SessionAgent", "if (state != SessionState.CONNECTING) {",
                 "retryNs = nowNs + REFUSED_RETRY_INTERVAL_NS; state = SessionState.DISCONNECTED; if (false) {")),

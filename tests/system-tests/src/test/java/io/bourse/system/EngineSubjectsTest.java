@@ -63,7 +63,8 @@ final class EngineSubjectsTest {
             VALUES, STATE, MONEY, ORDERS, SESSIONS),
         /** The public commands and the cycle around them. */
         COMMANDS("""
-            AccountOperations CommandCycle DueWork Engine Extensions Funds LimitCommands MarginOperations MarketOperations""",
+            AccountOperations CommandCycle DueWork EarlierRules Engine Extensions Funds LimitCommands MarginOperations
+            MarketOperations""",
             VALUES, STATE, MONEY, ORDERS, MARKETS, SESSIONS, SNAPSHOTS);
 
         private final List<String> names;

@@ -51,8 +51,8 @@ final class PlantedMarketDefectsTest {
             case STOP_VANISHED -> new Defect("engine/MassCancels", " && !order.protectsPosition()", "");
             case LOSS_IN_OTHER_MARKET -> new Defect("derivatives/Position", "? margin.recentLoss() : 0", "? 0 : 0");
             case NEEDLESS_DELEVERAGING -> new Defect("derivatives/Liquidations", "(meetsOrder(position, saleTicks))", "(false)");
-            case UNCOVERED_TRANSFER -> new Defect("derivatives/Deficits", "? market.isUncovered() :", "? false :");
-            case LIQUIDATION_LATE -> new Defect("derivatives/Market", "since012() && !isDue", "false");
+            case UNCOVERED_TRANSFER -> new Defect("derivatives/Deficits", "market.isUncovered() || ", "");
+            case LIQUIDATION_LATE -> new Defect("derivatives/Market", "if (isDue)", "if (true)");
             case MARK_LEFT_BEHIND -> new Defect("derivatives/MarkPrice", "if (!isStale) {",
                 "if (!isStale && (indexTicks == 0 || Math.abs(index - indexTicks) < indexTicks / 10)) {");
             case CANNOT_CLOSE -> new Defect("engine/Matcher", "margins.hasMetEnough(taker, makerCount)",
@@ -62,10 +62,10 @@ final class PlantedMarketDefectsTest {
             case STOP_GAVE_AWAY -> new Defect("derivatives/RestingStops", "Math.min(step + 1, STEPS)", "STEPS");
             case STOP_MET_ITS_OWNER -> new Defect("engine/MarginChecks", "maker.account != taker.account", "true");
             case ENTRY_UNPROTECTED -> new Defect("derivatives/ReducingOrders", "engine.hasOpenEntry(exit) || ", "");
-            case FUND_SOLD_CHEAPLY -> new Defect("derivatives/InsuranceFund", "Math.min(profitTicks, market.discountTicks())",
-                "Math.abs(profitTicks)");
-            case NEWCOMER_PAID -> new Defect("derivatives/Deleveraging", "withinGain(holder, position, wantedTicks) :",
-                "wantedTicks :");
+            case FUND_SOLD_CHEAPLY -> new Defect("derivatives/InsuranceFund",
+                "Math.min(fund.profitTicks(), market.discountTicks())", "Math.abs(fund.profitTicks())");
+            case NEWCOMER_PAID -> new Defect("derivatives/Deleveraging", "withinGain(holder, position, wantedTicks)",
+                "wantedTicks");
             case STALE_MARGIN_LEFT -> new Defect("derivatives/MarginCommands", "amount > freeAmount", "false");
         };
     }
