@@ -16,7 +16,6 @@ import io.bourse.engine.CommandResult;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
-import io.bourse.engine.RuleLevel;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -38,6 +37,7 @@ public final class Accounts {
 
     private final Engine engine;
     private final Rows rows;
+    private final EarlierRules earlier;
     private final Register register;
     private final Owners owners;
     private final Users users;
@@ -72,24 +72,25 @@ public final class Accounts {
         this.engine = engine;
         rows = new Rows(listener);
         register = new Register(rows);
-        owners = new Owners(rows, engine);
+        earlier = new EarlierRules(rows, engine);
+        owners = earlier.owners;
         levels = new Levels(rows, owners);
         engine.accounts().restrictTrading(levels::mayTrade);
-        notices = new Notices(rows, owners);
+        notices = earlier.notices();
         addresses = new Addresses(rows, owners, register, notices);
-        mailboxes = new Mailboxes(rows, owners, addresses, notices);
+        mailboxes = earlier.mailboxes(addresses, notices);
         assets = new Assets(rows, owners, register);
         sessions = new Sessions(rows, owners, notices);
         credentials = new Credentials(rows, owners, addresses, notices);
         users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels, notices);
         withdrawals = new Withdrawals(rows, owners, register, addresses, assets, notices);
-        bookings = new Bookings(rows, owners);
-        payments = new Payments(rows, owners, assets, notices, bookings);
+        bookings = earlier.bookings();
+        payments = new Payments(rows, owners, assets, notices, bookings, earlier.references());
         networks = new Networks(rows, owners, payments, notices);
         wallets = new Wallets(rows);
-        controls = new Controls(rows, owners, register, assets);
-        proposals = new Proposals(rows, owners);
-        settlements = new Settlements(rows, owners, notices);
+        controls = earlier.controls(register, assets);
+        proposals = earlier.proposals();
+        settlements = earlier.settlements(notices);
         banks = new Banks(rows, owners, register, assets);
         imports = new Imports(rows, owners, users, levels, assets, notices);
     }
@@ -105,7 +106,7 @@ public final class Accounts {
             begin();
             try {
                 Refused.require(command != null, RejectReason.MALFORMED);
-                Refused.require(isInForce(command), RejectReason.MALFORMED);
+                Refused.require(earlier.knows(command), RejectReason.MALFORMED);
                 Refused.require(register.isOpen() != command instanceof Command.Import || command instanceof Command.Open,
                     Refusal.NOT_OPEN);
                 execute(command, funds);
@@ -139,9 +140,6 @@ public final class Accounts {
 
     /** Mails a margin call, a liquidation or a deleveraging to the owner of an account, within the command that causes it. */
     public void warn(final long accountId, final Row.Notice.Kind kind, final String symbol) {
-        if (!owners.hasRules(RuleLevel.V0_12)) {
-            return;
-        }
         final Account account = engine.account(accountId);
         rows.at(time(engine.timestampNs()));
         final Row.User user =
@@ -224,14 +222,6 @@ public final class Accounts {
     /** The number of requests that operators have proposed and not executed yet. */
     public long proposalCount() {
         return rows.count(Index.PROPOSAL);
-    }
-
-    /** Members of an earlier release cannot decode a later command, so all refuse it until the rules are raised. */
-    private boolean isInForce(final Command command) {
-        if (!Codec.isOfRelease011(command)) {
-            return owners.hasRules(RuleLevel.V0_12);
-        }
-        return Codec.isOfRelease09(command) || owners.hasRules(Codec.isOfRelease010(command) ? RuleLevel.V0_10 : RuleLevel.V0_11);
     }
 
     private void begin() {

@@ -10,7 +10,6 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.RejectReason;
-import io.bourse.engine.RuleLevel;
 
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** What may become of the bookings of a bank account. Each is credited at most once, and none while it is in doubt. */
-final class Bookings {
+class Bookings {
     private static final long AMOUNT_MAX = 999_999_999_999_999_999L;
     private static final long NUMBER_MAX = 999_999_999;
     /** So many open debits of one customer, payer or amount hold a payment without being read. */
@@ -51,7 +50,7 @@ final class Bookings {
 
     /** The booking that a new payment credits, if it has the reference of one. It is refused unless that may be credited now. */
     Optional<Booking> creditable(final Command.Pay it, final String asset) {
-        if (it.isOfFees() || !owners.hasRules(RuleLevel.V0_11)) {
+        if (it.isOfFees()) {
             return Optional.empty();
         }
         Refused.require(!earlier.isOutdated(it, asset), Refusal.STALE_STATEMENT);
@@ -72,8 +71,12 @@ final class Bookings {
         books.forgetOldest();
     }
 
+    long firstDayOfDebits(final Booking credit) {
+        return credit.day() - Booking.NEARBY_DAYS;
+    }
+
     private boolean hasOpenDebit(final Booking credit, final String mark) {
-        final long firstDay = credit.day() - (owners.hasRules(RuleLevel.V0_12) ? Booking.NEARBY_DAYS : 0);
+        final long firstDay = firstDayOfDebits(credit);
         final List<Booking> debits = rows
             .from(Index.OPEN_DEBIT.path(credit.asset(), mark), Index.OPEN_DEBIT.path(credit.asset(), mark, firstDay))
             .limit(DEBITS_MAX).map(entry -> Codec.decode(entry.getValue(), Booking.class)).toList();

@@ -4,10 +4,9 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
-import io.bourse.engine.RuleLevel;
 
 /** The setting for strict controls, and which commands loosen a control. */
-final class Controls {
+class Controls {
     private final Rows rows;
     private final Owners owners;
     private final Register register;
@@ -23,7 +22,7 @@ final class Controls {
     /** A real exchange that has imported no user is new. */
     void onOpening() {
         final boolean isNew = rows.count(Index.USER) == 0;
-        if (isNew && owners.isReal() && owners.hasRules(RuleLevel.V0_10)) {
+        if (isNew && owners.isReal()) {
             rows.put(new Row.Controls(true));
         }
     }

@@ -8,13 +8,12 @@ import io.bourse.accounts.data.UserRows.MailCode;
 import io.bourse.accounts.data.UserRows.Mailbox;
 import io.bourse.accounts.data.UserRows.Notice;
 import io.bourse.engine.RejectReason;
-import io.bourse.engine.RuleLevel;
 
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The mail addresses of users, and the codes that prove access to them. */
-final class Mailboxes {
+class Mailboxes {
     private final Rows rows;
     private final Owners owners;
     private final Addresses addresses;
@@ -73,12 +72,8 @@ final class Mailboxes {
 
     /** Removes the address of an account that operators have reset. It is told, and gets the mails that are waiting. */
     void onAccountReset(final UUID userId) {
-        if (owners.hasRules(RuleLevel.V0_10)) {
-            notices.announce(userId, Notice.Kind.ACCOUNT_RESET);
-            Stream.ofNullable(of(userId)).forEach(rows::remove);
-        } else {
-            erase(userId);
-        }
+        notices.announce(userId, Notice.Kind.ACCOUNT_RESET);
+        Stream.ofNullable(of(userId)).forEach(rows::remove);
     }
 
     void erase(final UUID userId) {

@@ -136,12 +136,12 @@ final class Networks {
         final boolean isCreditedNow = !wasCredited && state == DepositState.CREDITED;
         final boolean wasCreditedByOperator = wasCredited && wasHeld;
         // Only a report of CREDITED is compared with what was credited. Another one may be rounded to a newer step.
-        final boolean isUnchecked = it.status() != DepositState.CREDITED && owners.hasRules(RuleLevel.V0_10);
+        final boolean isUnchecked = it.status() != DepositState.CREDITED && owners.rules.since(RuleLevel.V0_10);
         final long amount = wasCreditedByOperator && isUnchecked ? held.amount() : pay.amount();
         if (isCreditedNow || wasCreditedByOperator) {
             add(rows, network, amount);
         }
-        if (wasHeld && state != DepositState.HELD && !state.wasCredited() && owners.hasRules(RuleLevel.V0_10)) {
+        if (wasHeld && state != DepositState.HELD && !state.wasCredited() && owners.rules.since(RuleLevel.V0_10)) {
             // The wallet's approval said that the deposit was final.
             rows.list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(id)).forEach(rows::remove);
         }
@@ -155,7 +155,7 @@ final class Networks {
 
     private void announceFailure(final Command.NoteDeposit it, final DepositState state, final String asset) {
         final Row.Told told = new Row.Told(it.pay().userId(), state, rows.now());
-        if (owners.hasRules(RuleLevel.V0_10) && rows.get(Row.Told.class, told.paths().getFirst()) == null) {
+        if (owners.rules.since(RuleLevel.V0_10) && rows.get(Row.Told.class, told.paths().getFirst()) == null) {
             rows.put(told);
             notices.announce(told.userId(), state == DepositState.REVERSED ? Row.Notice.Kind.REVERSED : Row.Notice.Kind.TOO_SMALL,
                 owners.coins(it.pay().assetId(), it.pay().amount()), asset, it.transactionId());

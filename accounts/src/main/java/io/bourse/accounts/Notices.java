@@ -6,7 +6,6 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.UserRows.Notice;
-import io.bourse.engine.RuleLevel;
 
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The mails that wait. Each is made by the command that it tells of, so none is lost and none tells of what did not happen. */
-final class Notices {
+class Notices {
     private static final int DETAIL_LENGTH_MAX = 256;
     /** Of a user, while the memory is crowded. */
     private static final int CROWDED_MAX = 4;
@@ -51,10 +50,10 @@ final class Notices {
         }
     }
 
-    /** Tells of something for which members of release 0.9.0 write no notice. */
+    /** The same for a user who is named by its id, and may not exist. */
     void announce(final UUID userId, final Notice.Kind kind, final String... details) {
         final Row.User user = rows.get(Row.User.class, Index.USER.path(userId));
-        if (user != null && owners.hasRules(RuleLevel.V0_10)) {
+        if (user != null) {
             tell(user, kind, details);
         }
     }
@@ -107,8 +106,8 @@ final class Notices {
     }
 
     /** While no mail is sent, the notices that are due first make way, so that they do not take the memory of users. */
-    private void makeRoom() {
-        while (owners.hasRules(RuleLevel.V0_10) && rows.memory(Index.NOTICE) > owners.lengthMax() / MEMORY_PARTS) {
+    void makeRoom() {
+        while (rows.memory(Index.NOTICE) > owners.lengthMax() / MEMORY_PARTS) {
             rows.remove(rows.first(Notice.class, Index.NOTICE_BY_DUE.path()));
         }
     }

@@ -12,7 +12,7 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.ExchangeKind;
 import io.bourse.engine.Limit;
 import io.bourse.engine.RejectReason;
-import io.bourse.engine.RuleLevel;
+import io.bourse.engine.Rules;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the users that commands name, with their accounts and their share of the memory. */
-final class Owners {
+class Owners {
     /** Bytes that a user may hold while the last third of the memory is in use. */
     static final int CROWDED_SHARE = 4_096;
 
@@ -34,12 +34,14 @@ final class Owners {
     private static final String FIRST_LOGIN = "operator:admin";
     private static final List<Index> OWNED = List.of(Index.KEY_OF_USER, Index.PASSKEY_OF_USER, Index.ADDRESS);
 
+    final Rules rules;
     private final Rows rows;
     private final Engine engine;
 
     Owners(final Rows rows, final Engine engine) {
         this.rows = rows;
         this.engine = engine;
+        rules = engine.rules();
     }
 
     User user(final UUID userId) {
@@ -62,8 +64,7 @@ final class Owners {
     /** Whether what an operator has proposed still counts. A removed operator has a name, but no password. */
     boolean isInOffice(final UUID operatorId) {
         final User user = rows.get(User.class, Index.USER.path(operatorId));
-        final boolean isRemoved = user != null && user.username() != null && user.passwordHash() == null;
-        return !isRemoved || !hasRules(RuleLevel.V0_10);
+        return user == null || user.username() == null || user.passwordHash() != null;
     }
 
     /** Whoever sets up an exchange gets the first login and the keys of the shared operator, so they are one person. */
@@ -135,11 +136,6 @@ final class Owners {
         return engine.exchangeKind() == ExchangeKind.DEMO;
     }
 
-    /** Whether all members follow the rules of a release. Until then, each executes the log as the earlier release did. */
-    boolean hasRules(final RuleLevel level) {
-        return engine.ruleLevel().code() >= level.code();
-    }
-
     boolean isCrowded() {
         return rows.length() >= lengthMax() / 3 * 2;
     }
@@ -181,7 +177,7 @@ final class Owners {
     }
 
     boolean hasRoomForPayments() {
-        return paymentsLength() < paymentsLengthMax() || !hasRules(RuleLevel.V0_10);
+        return paymentsLength() < paymentsLengthMax();
     }
 
     private long length(final Row owner) {

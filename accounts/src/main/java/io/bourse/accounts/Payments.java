@@ -34,13 +34,15 @@ final class Payments {
     private final Bookings bookings;
     private final References references;
 
-    Payments(final Rows rows, final Owners owners, final Assets assets, final Notices notices, final Bookings bookings) {
+    Payments(
+        final Rows rows, final Owners owners, final Assets assets, final Notices notices, final Bookings bookings,
+        final References references) {
         this.bookings = bookings;
         this.notices = notices;
         this.rows = rows;
         this.owners = owners;
         this.assets = assets;
-        references = new References(rows, owners);
+        this.references = references;
     }
 
     /** Who has sent a payment, which decides when it needs a second operator. */
@@ -115,7 +117,7 @@ final class Payments {
 
     /** The rules before 0.10 bind a reference to its user with the first approval, instead of with the payment. */
     private boolean bindsBeforeApproval() {
-        return !owners.hasRules(RuleLevel.V0_10);
+        return !owners.rules.since(RuleLevel.V0_10);
     }
 
     /** The first operator proposes a correction, and another one sends the same again. */

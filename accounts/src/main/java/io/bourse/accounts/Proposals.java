@@ -8,14 +8,13 @@ import io.bourse.accounts.data.Result.Approval;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
-import io.bourse.engine.RuleLevel;
 
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 /** What one operator has begun and a second one has yet to agree to. It can be withdrawn, and ends with its operator. */
-final class Proposals {
+class Proposals {
     private final Rows rows;
     private final Owners owners;
 
@@ -56,7 +55,7 @@ final class Proposals {
     /** Ends all that waits of an operator who is removed, or whose key may have been stolen. */
     void endAll(final UUID userId, final Funds funds) {
         final Row.User user = rows.get(Row.User.class, Index.USER.path(userId));
-        if (user != null && user.accountId() == 0 && owners.hasRules(RuleLevel.V0_10)) {
+        if (user != null && user.accountId() == 0) {
             waiting(funds).filter(row -> proposer(row).equals(userId)).toList().forEach(this::end);
         }
     }
@@ -106,7 +105,7 @@ final class Proposals {
             final UUID id = it.idempotencyId();
             if (rows.list(Row.class, Index.DEPOSIT_APPROVAL.path(id)).isEmpty()) {
                 rows.list(Row.class, Index.PAYEE.path(id)).forEach(rows::remove);
-                // Release 0.9.0 bound the reference to its user with the first approval.
+                // A stored approval may have bound the reference to its user already.
                 rows.list(Row.class, Index.REFERENCE.path(id)).forEach(rows::remove);
             }
         }

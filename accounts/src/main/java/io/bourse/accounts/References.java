@@ -7,7 +7,6 @@ import io.bourse.accounts.data.PaymentRows.RecentReference;
 import io.bourse.accounts.data.PaymentRows.Reference;
 import io.bourse.accounts.data.PaymentRows.Spelling;
 import io.bourse.accounts.data.Row;
-import io.bourse.engine.RuleLevel;
 import io.bourse.engine.collection.Hashing;
 
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * The references of payments, each of which is paid once. The newest are kept with their account and spelling. Of an older one
  * only a fingerprint is left, which is enough to refuse it.
  */
-final class References {
+class References {
     /** One whole reference is kept for so many accounts that the engine allows. */
     private static final int ACCOUNTS_PER_REFERENCE = 20;
     /** More than one for each payment, so that the number of whole references follows a limit that was lowered. */
@@ -60,12 +59,10 @@ final class References {
             return;
         }
         rows.put(new Reference(it.idempotencyId(), accountId));
-        if (owners.hasRules(RuleLevel.V0_10)) {
-            addRecent(it, asset);
-        }
+        addRecent(it, asset);
     }
 
-    private void addRecent(final Command.Pay it, final String asset) {
+    void addRecent(final Command.Pay it, final String asset) {
         final RecentReference last = rows.last(RecentReference.class, Index.RECENT_REFERENCE);
         final long number = last == null ? 1 : last.number() + 1;
         rows.put(new RecentReference(number, it.idempotencyId(), it.isOfFees(), asset, it.plain()));

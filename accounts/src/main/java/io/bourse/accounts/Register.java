@@ -41,7 +41,7 @@ final class Register {
     void take(final Command.Import command) {
         Refused.require(command.rows().stream().noneMatch(row -> row instanceof Status || row instanceof Counters ||
             row instanceof Row.Level || row instanceof Row.Verification || row instanceof Row.MailCode ||
-            row instanceof Row.Notice || !Codec.isOfRelease09(row)), RejectReason.MALFORMED);
+            row instanceof Row.Notice || !Rows.isPublished(row)), RejectReason.MALFORMED);
         for (final Row row : command.rows()) {
             rows.put(row);
             if (row instanceof final Row.Address address) {

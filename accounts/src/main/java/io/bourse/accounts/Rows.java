@@ -151,9 +151,9 @@ final class Rows {
         }
     }
 
-    /** The readers of events may be older than the members during an upgrade, and stop at a type that they do not know. */
-    private static boolean isPublished(final Row row) {
-        return Codec.isOfRelease09(row);
+    /** The types of rows that have events are fixed, because a log must replay to the same events. */
+    static boolean isPublished(final Row row) {
+        return Codec.precedes(row, Row.Listening.class);
     }
 
     /** Removes the row with the identity of this one, if there is one. The history keeps it. */

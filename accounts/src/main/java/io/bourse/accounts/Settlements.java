@@ -15,7 +15,6 @@ import io.bourse.engine.Account;
 import io.bourse.engine.AccountBlock;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
-import io.bourse.engine.RuleLevel;
 import io.bourse.engine.WithdrawalOutcome;
 
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** How a pending withdrawal ends: it is settled, rejected, or cancelled by its owner. */
-final class Settlements {
+class Settlements {
     private final Rows rows;
     private final Owners owners;
     private final Notices notices;
@@ -130,10 +129,7 @@ final class Settlements {
         Refused.require(proposedRejections(withdrawalId).isEmpty(), Refusal.REJECTION_WAITS);
     }
 
-    private List<Row.Proposal> proposedRejections(final long withdrawalId) {
-        if (!owners.hasRules(RuleLevel.V0_11)) {
-            return List.of();
-        }
+    List<Row.Proposal> proposedRejections(final long withdrawalId) {
         return rows.list(Row.Proposal.class, Index.PROPOSAL.path()).stream().filter(it -> it.rejects(withdrawalId)).toList();
     }
 

@@ -80,7 +80,7 @@ final class Withdrawals {
         rows.put(new Target(it.idempotencyId(), user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0,
             isByCustodian ? rows.now() : null, withdrawalId, isSettled ? Target.State.SETTLED : Target.State.PENDING));
         notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset, address.address());
-        if (!isByCustodian || owners.hasRules(RuleLevel.V0_10)) {
+        if (!isByCustodian || owners.rules.since(RuleLevel.V0_10)) {
             final PaymentState pending = needsApproval ? PaymentState.HELD : PaymentState.WAITING;
             rows.put(new Payout(withdrawalId, user.accountId(), route.network, asset, it.amount(), route.fee, address.address(),
                 address.memo(), rows.now(), isSettled ? PaymentState.SETTLED : pending, null, List.of(), null));
@@ -113,7 +113,7 @@ final class Withdrawals {
         final long addressId = isLimited ? addresses.ofUser(user.userId(), payee.userId(), asset).addressId() : 0;
         if (isLimited) {
             requireWithinLimit(it.idempotencyId(), user, asset, it.amount());
-            Refused.require(!owners.isFull() || !owners.hasRules(RuleLevel.V0_10), Refusal.STORE_FULL);
+            Refused.require(!owners.isFull() || !owners.rules.since(RuleLevel.V0_10), Refusal.STORE_FULL);
             Refused.require(!needsApproval(user, asset, it.amount()), Refusal.APPROVAL_NEEDED);
         }
         Refused.requireDone(funds.transfer(user.accountId(), payee.accountId(), it.assetId(), it.amount(), high, low));
@@ -208,7 +208,7 @@ final class Withdrawals {
         }
         final boolean hasNetwork =
             rows.list(Row.Network.class, Index.NETWORK.path()).stream().anyMatch(each -> each.asset().equals(asset));
-        Refused.require(!hasNetwork || !owners.hasRules(RuleLevel.V0_10), Refusal.ADDRESS_WITHOUT_NETWORK);
+        Refused.require(!hasNetwork || !owners.rules.since(RuleLevel.V0_10), Refusal.ADDRESS_WITHOUT_NETWORK);
         final Row.BankTerms bank = rows.get(Row.BankTerms.class, Index.BANK_TERMS.path(asset));
         if (bank == null) {
             return Route.CUSTODIAN;
@@ -251,7 +251,7 @@ final class Withdrawals {
         if (!owners.hasRoomForPayments()) {
             return 1;
         }
-        if (!owners.isCrowded() || !owners.hasRules(RuleLevel.V0_10)) {
+        if (!owners.isCrowded() || !owners.rules.since(RuleLevel.V0_10)) {
             return Target.PER_USER_MAX;
         }
         return owners.isFull() ? 1 : CROWDED_MAX;

@@ -105,19 +105,9 @@ public final class Codec {
         return TYPES.get((int) readUpTo(TYPES.size() - 1, ByteBuffer.wrap(bytes)));
     }
 
-    /** Whether members of release 0.9.0 know its type. */
-    public static boolean isOfRelease09(final Message message) {
-        return BY_TYPE.get(message.getClass()).code < BY_TYPE.get(Row.Listening.class).code;
-    }
-
-    /** Whether members of release 0.10.0 know its type. */
-    public static boolean isOfRelease010(final Message message) {
-        return BY_TYPE.get(message.getClass()).code <= BY_TYPE.get(Row.Told.class).code;
-    }
-
-    /** Whether release 0.11 knows this message. */
-    public static boolean isOfRelease011(final Message message) {
-        return BY_TYPE.get(message.getClass()).code <= BY_TYPE.get(Command.ShareDeficit.class).code;
+    /** Whether the type of a message was added before another. */
+    public static boolean precedes(final Message message, final Class<? extends Message> type) {
+        return BY_TYPE.get(message.getClass()).code < BY_TYPE.get(type).code;
     }
 
     /** The components of a message, in their order. */

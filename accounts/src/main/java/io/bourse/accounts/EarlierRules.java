@@ -1,0 +1,139 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Row;
+import io.bourse.engine.Engine;
+import io.bourse.engine.Funds;
+import io.bourse.engine.RuleLevel;
+import io.bourse.engine.Rules;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+import static io.bourse.engine.RuleLevel.V0_10;
+import static io.bourse.engine.RuleLevel.V0_11;
+import static io.bourse.engine.RuleLevel.V0_12;
+
+/**
+ * Creates the parts that behaved differently in an earlier release (docs/reference/earlier-rules.md). Each overrides today's
+ * rule while such a log is replayed.
+ */
+final class EarlierRules {
+    final Owners owners;
+    private final Rows rows;
+    private final Rules rules;
+
+    EarlierRules(final Rows rows, final Engine engine) {
+        this.rows = rows;
+        rules = engine.rules();
+        owners = new Owners(rows, engine) {
+            @Override
+            boolean isInOffice(final UUID operatorId) {
+                return !rules.since(V0_10) || super.isInOffice(operatorId);
+            }
+
+            @Override
+            boolean hasRoomForPayments() {
+                return !rules.since(V0_10) || super.hasRoomForPayments();
+            }
+        };
+    }
+
+    /** A release could not decode the commands of later ones. */
+    boolean knows(final Command command) {
+        if (Codec.precedes(command, Row.Booking.class)) {
+            return rules.since(V0_10) || Codec.precedes(command, Row.Listening.class);
+        }
+        return rules.since(Codec.precedes(command, Command.ForgetBankDay.class) ? V0_11 : V0_12);
+    }
+
+    Notices notices() {
+        return new Notices(rows, owners) {
+            @Override
+            void announce(final UUID userId, final Row.Notice.Kind kind, final String... details) {
+                runFrom(V0_10, () -> super.announce(userId, kind, details));
+            }
+
+            @Override
+            void makeRoom() {
+                runFrom(V0_10, super::makeRoom);
+            }
+
+            @Override
+            void warn(final Row.User user, final Row.Notice.Kind kind, final String symbol) {
+                runFrom(V0_12, () -> super.warn(user, kind, symbol));
+            }
+        };
+    }
+
+    Mailboxes mailboxes(final Addresses addresses, final Notices notices) {
+        return new Mailboxes(rows, owners, addresses, notices) {
+            @Override
+            void onAccountReset(final UUID userId) {
+                if (rules.since(V0_10)) {
+                    super.onAccountReset(userId);
+                } else {
+                    erase(userId);
+                }
+            }
+        };
+    }
+
+    Controls controls(final Register register, final Assets assets) {
+        return new Controls(rows, owners, register, assets) {
+            @Override
+            void onOpening() {
+                runFrom(V0_10, super::onOpening);
+            }
+        };
+    }
+
+    Proposals proposals() {
+        return new Proposals(rows, owners) {
+            @Override
+            void endAll(final UUID userId, final Funds funds) {
+                runFrom(V0_10, () -> super.endAll(userId, funds));
+            }
+        };
+    }
+
+    References references() {
+        return new References(rows, owners) {
+            @Override
+            void addRecent(final Command.Pay it, final String asset) {
+                runFrom(V0_10, () -> super.addRecent(it, asset));
+            }
+        };
+    }
+
+    Settlements settlements(final Notices notices) {
+        return new Settlements(rows, owners, notices) {
+            @Override
+            List<Row.Proposal> proposedRejections(final long withdrawalId) {
+                return rules.since(V0_11) ? super.proposedRejections(withdrawalId) : List.of();
+            }
+        };
+    }
+
+    Bookings bookings() {
+        return new Bookings(rows, owners) {
+            @Override
+            Optional<Row.Booking> creditable(final Command.Pay it, final String asset) {
+                return rules.since(V0_11) ? super.creditable(it, asset) : Optional.empty();
+            }
+
+            @Override
+            long firstDayOfDebits(final Row.Booking credit) {
+                return rules.since(V0_12) ? super.firstDayOfDebits(credit) : credit.day();
+            }
+        };
+    }
+
+    private void runFrom(final RuleLevel first, final Runnable step) {
+        if (rules.since(first)) {
+            step.run();
+        }
+    }
+}
