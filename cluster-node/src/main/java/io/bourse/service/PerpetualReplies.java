@@ -12,7 +12,6 @@ import io.bourse.engine.Account;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
 import io.bourse.schema.AtRiskReplyEncoder;
-import io.bourse.schema.ControlPerpetualDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.PerpetualControlsEncoder;
@@ -97,9 +96,7 @@ final class PerpetualReplies {
         } else {
             encode(market, reply.timestampNs(engine.timestampNs()));
         }
-        final boolean hasControls = SchemaVersions.exists(ControlPerpetualDecoder.TEMPLATE_ID, engine.ruleLevel());
-        final int length = hasControls ? appendControls(market, reply.limit()) : reply.limit();
-        egress.send(session, buffer, length);
+        egress.send(session, buffer, appendControls(market, reply.limit()));
     }
 
     void atRisk(final ClientSession session, final CommandHeader header) {

@@ -89,11 +89,9 @@ final class ReplyPublisher {
             .eventSequence(events.eventSequence())
             .eventPosition(stream.position())
             .resultCode(code);
-        int length = appendTime(HEADER_LENGTH + gatewayLogonReply.encodedLength());
-        if (SchemaVersions.exists(RulesInForceEncoder.TEMPLATE_ID, engine.ruleLevel())) {
-            length = rulesInForce.wrapAndApplyHeader(buffer, length, messageHeader).ruleLevel(engine.ruleLevel().code()).limit();
-        }
-        egress.send(session, buffer, length);
+        rulesInForce.wrapAndApplyHeader(buffer, appendTime(gatewayLogonReply.limit()), messageHeader)
+            .ruleLevel(engine.ruleLevel().code());
+        egress.send(session, buffer, rulesInForce.limit());
     }
 
     void liveFeed(final ClientSession session) {
@@ -253,11 +251,8 @@ final class ReplyPublisher {
         egress.send(session, buffer, protectionReply.limit());
     }
 
-    /** If deadlines are enforced, the engine's time follows the reply; older gateways ignore that. Returns the new length. */
+    /** The engine's time follows a reply. Returns the new length. */
     private int appendTime(final int replyLength) {
-        if (!SchemaVersions.exists(EngineTimeEncoder.TEMPLATE_ID, engine.ruleLevel())) {
-            return replyLength;
-        }
         return engineTime.wrapAndApplyHeader(buffer, replyLength, messageHeader).timestampNs(engine.timestampNs()).limit();
     }
 
