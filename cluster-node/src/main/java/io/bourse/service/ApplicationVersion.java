@@ -16,10 +16,6 @@ public final class ApplicationVersion {
 
     private static final int FIRST_WITH_PACKETS = SemanticVersion.compose(0, 5, 0);
     private static final int FIRST_WITH_KEPT_RULES = SemanticVersion.compose(0, 8, 0);
-    private static final int FIRST_OF_0_9 = SemanticVersion.compose(0, 9, 0);
-    private static final int FIRST_OF_0_10 = SemanticVersion.compose(0, 10, 0);
-    private static final int FIRST_OF_0_11 = SemanticVersion.compose(0, 11, 0);
-    private static final int FIRST_OF_0_12 = SemanticVersion.compose(0, 12, 0);
 
     private ApplicationVersion() {
     }
@@ -46,18 +42,9 @@ public final class ApplicationVersion {
         return version < FIRST_WITH_KEPT_RULES;
     }
 
-    /** The rules by which the terms of a known version are executed. */
+    /** The rules by which the terms of a known version are executed. The code of a level is its second number. */
     static RuleLevel ruleLevel(final int version) {
-        if (version < FIRST_OF_0_9) {
-            return RuleLevel.V0_8;
-        }
-        if (version < FIRST_OF_0_10) {
-            return RuleLevel.V0_9;
-        }
-        if (version < FIRST_OF_0_11) {
-            return RuleLevel.V0_10;
-        }
-        return version < FIRST_OF_0_12 ? RuleLevel.V0_11 : RuleLevel.V0_12;
+        return RuleLevel.of(Math.clamp(SemanticVersion.minor(version), RuleLevel.oldest().code(), RuleLevel.newest().code()));
     }
 
     /** Whether a member of this program can follow a leader of a version. */

@@ -1,7 +1,9 @@
 package io.bourse.service;
 
 import io.bourse.engine.RuleLevel;
+import io.bourse.engine.Rules;
 import io.bourse.schema.EventFormat;
+import io.bourse.wire.EventPacketWriter;
 import org.agrona.SemanticVersion;
 
 import java.util.List;
@@ -23,17 +25,22 @@ final class EarlierEventFormats {
     }
 
     /** The format in which such a leader began a new exchange. */
-    static EventFormat first(final int leaderVersion, final RuleLevel level) {
+    static EventFormat first(final int leaderVersion, final Rules rules) {
         final EventFormat chosen = CHOICES.get(SemanticVersion.patch(leaderVersion) >> CHOICE_SHIFT);
-        return chosen == EventFormat.NULL_VAL ? newest(level) : chosen;
+        return chosen == EventFormat.NULL_VAL ? newest(rules) : chosen;
     }
 
     /** The newest format that existed under some rules. */
-    static EventFormat newest(final RuleLevel level) {
-        return switch (level) {
-            case V0_8, V0_9 -> EventFormat.EXPANDED;
-            case V0_10, V0_11 -> EventFormat.COMPACT;
-            case V0_12 -> EventFormat.PACKED;
-        };
+    static EventFormat newest(final Rules rules) {
+        return rules.since(RuleLevel.V0_12) ? EventFormat.PACKED :
+            rules.since(RuleLevel.V0_10) ? EventFormat.COMPACT : EventFormat.EXPANDED;
+    }
+
+    static boolean hasDescriptions(final Rules rules) {
+        return rules.since(RuleLevel.V0_12);
+    }
+
+    static int expandedPacketLengthMax(final Rules rules) {
+        return rules.since(RuleLevel.V0_9) ? EventPacketWriter.TUNNEL_LENGTH : EventPacketWriter.MAX_LENGTH;
     }
 }

@@ -1,6 +1,7 @@
 package io.bourse.service;
 
 import io.bourse.engine.Engine;
+import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
 import io.bourse.schema.EventFormat;
 import io.bourse.schema.EventHeaderEncoder;
@@ -52,6 +53,12 @@ final class EventFrames {
         this.egress = egress;
     }
 
+    /** Creates the engine whose events these are. It has the oldest rules until a snapshot or a term raises them. */
+    Engine newEngine(final EngineLimits limits) {
+        engine = new Engine(limits, new EventPublisher(this), RuleLevel.oldest());
+        return engine;
+    }
+
     void engine(final Engine listenedTo) {
         engine = listenedTo;
     }
@@ -66,7 +73,7 @@ final class EventFrames {
     void onLogEntry(final long timestampNs) {
         if (epoch == 0) {
             epoch = timestampNs;
-            format = EarlierEventFormats.newest(engine.ruleLevel());
+            format = EarlierEventFormats.newest(engine.rules());
         }
     }
 
@@ -78,12 +85,12 @@ final class EventFrames {
         if (!EarlierEventFormats.isChosenUnder(leaderVersion)) {
             format = EventFormat.PACKED;
         } else if (isNew) {
-            format = EarlierEventFormats.first(leaderVersion, engine.ruleLevel());
+            format = EarlierEventFormats.first(leaderVersion, engine.rules());
         }
     }
 
     boolean hasDescriptions() {
-        return engine.ruleLevel().compareTo(RuleLevel.V0_12) >= 0;
+        return EarlierEventFormats.hasDescriptions(engine.rules());
     }
 
     /** Adds the description that was just encoded to the next event. */
@@ -233,8 +240,7 @@ final class EventFrames {
         final int hashed = length - EventFrame.TRAILER_LENGTH;
         final int hash = chain.next(chainHash, frame, 0, hashed);
         frame.putInt(hashed, hash, ByteOrder.LITTLE_ENDIAN);
-        final boolean hasOldRules = engine.ruleLevel() == RuleLevel.V0_8;
-        if (!packet.hasRoom(frame, hasOldRules ? EventPacketWriter.MAX_LENGTH : EventPacketWriter.TUNNEL_LENGTH)) {
+        if (!packet.hasRoom(frame, EarlierEventFormats.expandedPacketLengthMax(engine.rules()))) {
             end();
         }
         packet.add(frame, chainHash);

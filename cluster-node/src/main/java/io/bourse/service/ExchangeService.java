@@ -9,7 +9,6 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
-import io.bourse.engine.RuleLevel;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
@@ -118,8 +117,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         stream = new EventStream(counters);
         final Egress egress = new Egress(counters.droppedReplies);
         events = new EventFrames(stream, egress);
-        engine = new Engine(limits, new EventPublisher(events), RuleLevel.oldest());
-        events.engine(engine);
+        engine = events.newEngine(limits);
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters, view);
         audit = new StateAudit(memberId, memberCount, auditInterval, engine, events, this);
         samples = new StateSamples(engine, ingress.accounts(), audit);

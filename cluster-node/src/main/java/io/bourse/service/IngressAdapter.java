@@ -142,7 +142,7 @@ final class IngressAdapter {
     void onMessage(
         final ClientSession session, final long timestampNs, final long logPosition,
         final DirectBuffer buffer, final int offset, final int length, final BooleanSupplier goesOn) {
-        if (SchemaVersions.exists(BatchDecoder.TEMPLATE_ID, engine.ruleLevel()) && MessageBatch.isAt(buffer, offset, length)) {
+        if (EarlierMessages.exists(BatchDecoder.TEMPLATE_ID, engine.rules()) && MessageBatch.isAt(buffer, offset, length)) {
             // Each command has a time of its own, by which the history tells what it has done.
             long nowNs = timestampNs;
             int next = offset + MessageBatch.FIRST;
@@ -380,7 +380,7 @@ final class IngressAdapter {
         final int templateId = messageHeader.templateId();
         return messageHeader.schemaId() != MessageHeaderDecoder.SCHEMA_ID || blockLength < COMMAND_HEADER_LENGTH ||
             SchemaVersions.blockLength(templateId, version) == SchemaVersions.UNKNOWN ||
-            !SchemaVersions.exists(templateId, engine.ruleLevel()) ? SchemaVersions.UNKNOWN : templateId;
+            !EarlierMessages.exists(templateId, engine.rules()) ? SchemaVersions.UNKNOWN : templateId;
     }
 
     private void execute() {

@@ -13,7 +13,6 @@ import io.aeron.cluster.codecs.TimerEventDecoder;
 import io.bourse.derivatives.PerpetualViews;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
-import io.bourse.engine.RuleLevel;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -85,8 +84,7 @@ public final class LogReplay implements StateAuditListener {
         final ServiceCounters counters = ServiceCounters.unpublished();
         final Egress egress = new Egress(counters.droppedReplies);
         events = new EventFrames(stream, egress);
-        engine = new Engine(EngineLimits.defaults(), new EventPublisher(events), RuleLevel.oldest());
-        events.engine(engine);
+        engine = events.newEngine(EngineLimits.defaults());
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters,
             new HousekeepingView());
         audit = new StateAudit(NO_MEMBER, memberCount, auditInterval, engine, events, this);

@@ -7,7 +7,6 @@ import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.Quote;
-import io.bourse.engine.RuleLevel;
 import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.CancelAllDecoder;
@@ -22,6 +21,7 @@ import io.bourse.schema.NetLimitDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.OrderLabelsDecoder;
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
@@ -246,22 +246,21 @@ final class OrderCommandAdapter {
             since1(version, message.mode()));
     }
 
-    /** Members of release 0.11 skip the limit, so all members do while its rules are in force. */
     private long maxNetLots(final DirectBuffer message, final int blockLength) {
         final boolean hasLimit = blockLength >= ResetProtectionDecoder.BLOCK_LENGTH + NetLimitDecoder.BLOCK_LENGTH;
-        if (!hasLimit || engine.ruleLevel().compareTo(RuleLevel.V0_12) < 0) {
+        if (!hasLimit || !EarlierMessages.exists(NetLimitDecoder.TEMPLATE_ID, engine.rules())) {
             return 0;
         }
         final int offset = HEADER_LENGTH + ResetProtectionDecoder.BLOCK_LENGTH;
         return netLimit.wrap(message, offset, NetLimitDecoder.BLOCK_LENGTH, NetLimitDecoder.SCHEMA_VERSION).maxNetLots();
     }
 
-    /** Members of release 0.8 skip labels, so all members do while its rules are in force. */
     private void labels(final OrderRequest order, final DirectBuffer message, final int offset, final int limit) {
-        final long flags = engine.ruleLevel().compareTo(RuleLevel.V0_10) < 0 ? 0 : LabelTail.get(message, offset, limit,
-            OrderFlag.SLOT);
+        final long flags =
+            EarlierMessages.hasOrderFlags(engine.rules()) ? LabelTail.get(message, offset, limit, OrderFlag.SLOT) : 0;
         order.flags = Math.clamp(flags, -1, Integer.MAX_VALUE);
-        if ((offset < limit || !order.labels.isEmpty()) && engine.ruleLevel() != RuleLevel.V0_8) {
+        if ((offset < limit || !order.labels.isEmpty()) &&
+            EarlierMessages.exists(OrderLabelsDecoder.TEMPLATE_ID, engine.rules())) {
             for (int slot = 0; slot < OrderFlag.SLOT; slot++) {
                 order.labels.set(slot, LabelTail.get(message, offset, limit, slot));
             }

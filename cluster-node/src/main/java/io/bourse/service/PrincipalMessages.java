@@ -3,7 +3,6 @@ package io.bourse.service;
 import io.aeron.cluster.service.ClientSession;
 import io.bourse.config.Principal;
 import io.bourse.engine.Engine;
-import io.bourse.engine.RuleLevel;
 import io.bourse.schema.ConsumerProgressDecoder;
 import io.bourse.schema.EventFormat;
 import io.bourse.schema.FollowEventsDecoder;
@@ -49,8 +48,8 @@ final class PrincipalMessages {
         }
         message.wrap(buffer, offset, length);
         messageHeader.wrap(message, 0);
-        if (messageHeader.schemaId() != MessageHeaderDecoder.SCHEMA_ID ||
-            length < HEADER_LENGTH + messageHeader.blockLength()) {
+        if (messageHeader.schemaId() != MessageHeaderDecoder.SCHEMA_ID || length < HEADER_LENGTH + messageHeader.blockLength() ||
+            !EarlierMessages.exists(messageHeader.templateId(), engine.rules())) {
             return false;
         }
         return switch (messageHeader.templateId()) {
@@ -118,21 +117,12 @@ final class PrincipalMessages {
             return false;
         }
         snapshotRequest.wrapAndApplyHeader(message, 0, messageHeader);
-        return hasPieces() && snapshotRequest.reserved() == MarketPieces.ONLY_WITHOUT_PIECES;
+        return snapshotRequest.reserved() == MarketPieces.ONLY_WITHOUT_PIECES &&
+            EarlierMessages.exists(QueryMarketPieceDecoder.TEMPLATE_ID, engine.rules());
     }
 
     private boolean onQueryMarketPiece(final ClientSession session) {
-        if (!mayReadMarkets(session)) {
-            return false;
-        }
-        if (!hasPieces()) {
-            return false;
-        }
-        return pieces.publish(session, pieceQuery.wrapAndApplyHeader(message, 0, messageHeader));
-    }
-
-    private boolean hasPieces() {
-        return engine.ruleLevel().compareTo(RuleLevel.V0_11) >= 0;
+        return mayReadMarkets(session) && pieces.publish(session, pieceQuery.wrapAndApplyHeader(message, 0, messageHeader));
     }
 
     private static boolean mayReadMarkets(final ClientSession session) {
@@ -153,14 +143,11 @@ final class PrincipalMessages {
         if (Principal.kindOf(session.encodedPrincipal()) != Principal.ADMIN) {
             return false;
         }
-        if (engine.ruleLevel().compareTo(RuleLevel.V0_10) < 0) {
-            return false;
-        }
         final EventFormat wanted = new SetEventFormatDecoder().wrapAndApplyHeader(message, 0, messageHeader).format();
         if (wanted == EventFormat.SBE_UNKNOWN) {
             return false;
         }
-        if (wanted != EventFormat.NULL_VAL && wanted.value() <= EarlierEventFormats.newest(engine.ruleLevel()).value()) {
+        if (wanted != EventFormat.NULL_VAL && wanted.value() <= EarlierEventFormats.newest(engine.rules()).value()) {
             events.format(wanted);
         }
         return true;

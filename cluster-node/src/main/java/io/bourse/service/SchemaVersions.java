@@ -1,7 +1,6 @@
 package io.bourse.service;
 
 import io.bourse.engine.Engine;
-import io.bourse.engine.RuleLevel;
 import io.bourse.schema.AccountsCommandDecoder;
 import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
@@ -33,7 +32,6 @@ import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.ObserveIndexDecoder;
 import io.bourse.schema.ObserveIndexWithKeyDecoder;
 import io.bourse.schema.OpenSessionDecoder;
-import io.bourse.schema.PackedPacketDecoder;
 import io.bourse.schema.PayFundDecoder;
 import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
@@ -112,18 +110,6 @@ final class SchemaVersions {
         return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryPriceCheckDecoder.TEMPLATE_ID ||
             templateId >= QueryPositionsDecoder.TEMPLATE_ID && templateId <= QueryAtRiskDecoder.TEMPLATE_ID ||
             templateId == QueryQuotesDecoder.TEMPLATE_ID || templateId == QueryProtectionDecoder.TEMPLATE_ID;
-    }
-
-    /** Whether a message of a gateway exists at a level of rules. Older members drop the others, so all members must. */
-    static boolean exists(final int templateId, final RuleLevel level) {
-        return switch (level) {
-            case V0_8 -> templateId <= QueryStateHashDecoder.TEMPLATE_ID;
-            case V0_9 -> templateId <= AmendAndRenameOrderDecoder.TEMPLATE_ID;
-            case V0_10 -> templateId <= QueryAtRiskDecoder.TEMPLATE_ID &&
-                templateId != ListPerpetualWithSafeguardsDecoder.TEMPLATE_ID;
-            case V0_11 -> templateId < PackedPacketDecoder.TEMPLATE_ID;
-            case V0_12 -> true;
-        };
     }
 
     private static int rareBlockLength(final int templateId) {

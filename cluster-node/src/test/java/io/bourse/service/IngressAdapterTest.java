@@ -27,8 +27,6 @@ import io.bourse.schema.TimeInForce;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.util.stream.Stream;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -131,8 +129,7 @@ class IngressAdapterTest {
 
     private static void assertFirstKnown(final RuleLevel first, final int... templateIds) {
         for (final int templateId : templateIds) {
-            assertEquals(first, Stream.of(RuleLevel.values()).filter(level -> SchemaVersions.exists(templateId, level))
-                .findFirst().orElseThrow(), "templateId=" + templateId);
+            assertEquals(first, EarlierMessages.firstLevel(templateId), "templateId=" + templateId);
         }
     }
 

@@ -263,7 +263,7 @@ public final class OracleReplay {
         } else if (templateId == QueryOrderDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.GATEWAY) {
             lockstep.lookUp(timestampNs);
         } else if (Principal.kindOf(principal) == Principal.GATEWAY && !SchemaVersions.isQuery(templateId) &&
-            SchemaVersions.exists(templateId, ruleLevel) &&
+            EarlierMessages.firstLevel(templateId).code() <= ruleLevel.code() &&
             SchemaVersions.blockLength(templateId, messageHeader.version()) != SchemaVersions.UNKNOWN) {
             onCommand(Principal.GATEWAY.numberIn(principal), templateId, timestampNs);
         }
