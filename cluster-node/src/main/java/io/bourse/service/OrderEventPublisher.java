@@ -33,8 +33,7 @@ abstract class OrderEventPublisher implements EngineListener {
     private final OrderListAcceptedEncoder orderListAccepted = new OrderListAcceptedEncoder();
     private final OrderAmendedEncoder orderAmended = new OrderAmendedEncoder();
     private final OrderTriggeredEncoder orderTriggered = new OrderTriggeredEncoder();
-    private final OrderCancelledEncoder orderCancelled = new OrderCancelledEncoder();
-    private final OrderExpiredEncoder orderExpired = new OrderExpiredEncoder();
+    private final OrderExpiredEncoder orderEnded = new OrderExpiredEncoder();
     private final QuoteRejectedEncoder quoteRejected = new QuoteRejectedEncoder();
     private final TradeEncoder trade = new TradeEncoder();
     private final PreventedMatchEncoder preventedMatch = new PreventedMatchEncoder();
@@ -218,40 +217,32 @@ abstract class OrderEventPublisher implements EngineListener {
             records.order(order, order.remainingLots(), io.bourse.schema.CloseReason.get((short) reason.code()));
             return;
         }
-        frames.head(orderCancelled.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
-        orderCancelled.orderId(order.orderId()).accountId(order.accountId());
-        ClientOrderIds.encode(order.clientOrderId(), orderCancelled.clientOrderId());
-        orderCancelled
-            .priceTicks(order.priceTicks())
-            .remainingLots(order.remainingLots())
-            .executedLots(order.executedLots())
-            .instrumentId(order.instrumentId())
-            .side(side(order.side()))
-            .reason(io.bourse.schema.CloseReason.get((short) reason.code()))
-            .preventedLots(order.preventedLots())
-            .reportNumber(order.reportNumber());
+        encodeEnd(OrderCancelledEncoder.TEMPLATE_ID, order, reason);
         frames.publish();
     }
 
     @Override
     public void onOrderExpired(final Order order, final CloseReason reason) {
-        encodeExpired(order, reason);
+        describer.describe(order);
+        encodeEnd(OrderExpiredEncoder.TEMPLATE_ID, order, reason);
         frames.publish();
     }
 
     @Override
     public void onFilledOffBook(final Instrument instrument, final Order order) {
-        encodeExpired(order, CloseReason.LIQUIDATION);
-        OffBookFill.append(orderExpired.buffer(), order.executedQuote(), instrument.quoteAssetId());
+        describer.describe(order);
+        encodeEnd(OrderExpiredEncoder.TEMPLATE_ID, order, CloseReason.LIQUIDATION);
+        OffBookFill.append(orderEnded.buffer(), order.executedQuote(), instrument.quoteAssetId());
         frames.publish();
     }
 
-    private void encodeExpired(final Order order, final CloseReason reason) {
-        describer.describe(order);
-        frames.head(orderExpired.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
-        orderExpired.orderId(order.orderId()).accountId(order.accountId());
-        ClientOrderIds.encode(order.clientOrderId(), orderExpired.clientOrderId());
-        orderExpired
+    /** OrderCancelled and OrderExpired have the same fields. */
+    private void encodeEnd(final int templateId, final Order order, final CloseReason reason) {
+        frames.head(orderEnded.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        frames.messageHeader().templateId(templateId);
+        orderEnded.orderId(order.orderId()).accountId(order.accountId());
+        ClientOrderIds.encode(order.clientOrderId(), orderEnded.clientOrderId());
+        orderEnded
             .priceTicks(order.priceTicks())
             .remainingLots(order.remainingLots())
             .executedLots(order.executedLots())
