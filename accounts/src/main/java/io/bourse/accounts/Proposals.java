@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** What one operator has begun and a second one has yet to agree to. It can be withdrawn, and ends with its operator. */
+/** What one operator has begun and a second one has yet to agree to. It can be cancelled, and ends with its operator. */
 class Proposals {
     private final Rows rows;
     private final Owners owners;

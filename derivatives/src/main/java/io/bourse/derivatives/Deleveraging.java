@@ -2,7 +2,7 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.MarginOperations;
 
-/** Closes lots that neither the book nor the fund takes against opposite holders, one bounded step at a time. */
+/** Reduces a position against opposite holders if neither the book nor the fund takes it, one bounded step at a time. */
 class Deleveraging {
     private final MarginOperations engine;
     private final ForcedFills forced;

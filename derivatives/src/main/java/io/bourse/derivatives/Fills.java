@@ -69,7 +69,7 @@ final class Fills {
         }
     }
 
-    /** The part of a fill that closes lots, without a sign. */
+    /** The part of a fill that reduces the position, without a sign. */
     static long closedLots(final Position position, final long lots) {
         return Math.min(Math.abs(lots), position.closableLots(lots > 0 ? Side.BUY : Side.SELL));
     }

@@ -5,7 +5,7 @@ import io.bourse.engine.MarginOperations;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.Trade;
 
-/** Closes lots without their owner, in the book or against another position, and counts the work that this takes. */
+/** Reduces a position without its owner, in the book or against another position, and counts the work that this takes. */
 class ForcedFills {
     /** The work of the current step, in units of which one is about the cost of a trade. */
     int cost;

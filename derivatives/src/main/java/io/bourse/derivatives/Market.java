@@ -213,7 +213,7 @@ class Market {
         shorts.onRemoved(position, holders.size());
     }
 
-    /** Withdraws a wake-up price, if the entry has one. */
+    /** Removes a wake-up price, if the entry has one. */
     void unwatch(final IndexedHeap.Entry<Position> entry) {
         falls.discard(entry);
         rises.discard(entry);

@@ -67,7 +67,7 @@ class OrderChecks {
         return it.lots <= position.closableLots(it.side);
     }
 
-    /** The owner of an unsafe margin may still close lots, as long as there is equity to save. */
+    /** The owner of an unsafe margin may still reduce a position, as long as there is equity to save. */
     boolean isInLiquidation(final Position position, final OrderIntent it) {
         if (OrderFlags.onlyReduces(it.flags)) {
             return false;

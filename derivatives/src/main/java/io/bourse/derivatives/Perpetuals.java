@@ -77,7 +77,7 @@ public final class Perpetuals {
             markets.change(market, new Announcement(terms, market.safeguards, 0)));
     }
 
-    /** Replaces the terms and the safeguards at a time, or at once if that has passed. It withdraws an earlier announcement. */
+    /** Replaces the terms and the safeguards at a time, or at once if that has passed. It cancels an earlier announcement. */
     public void changeTerms(final CommandHeader header, final int instrumentId, final Announcement change) {
         control(header, instrumentId, market -> markets.change(market, change));
     }
@@ -87,7 +87,7 @@ public final class Perpetuals {
         control(header, instrumentId, market -> markets.restrict(market, isReduceOnly));
     }
 
-    /** Delists a perpetual at a time, at a price or for 0 at the mean index. The time 0 withdraws the delisting. */
+    /** Delists a perpetual at a time, at a price or for 0 at the mean index. The time 0 cancels the delisting. */
     public void scheduleDelisting(final CommandHeader header, final int instrumentId, final long timeNs, final long priceTicks) {
         control(header, instrumentId, market -> markets.scheduleDelisting(market, timeNs, priceTicks));
     }
@@ -139,7 +139,7 @@ public final class Perpetuals {
         inMarket(header, instrumentId, (account, market) -> margins.setMode(account, market, isIsolated));
     }
 
-    /** Offers to take liquidated lots while the position stays within a notional, in minor units. The value 0 withdraws that. */
+    /** Offers to take liquidated lots while the position stays within a notional, in minor units. The value 0 cancels that. */
     public void offerBackstop(final CommandHeader header, final int instrumentId, final long notionalMax) {
         inMarket(header, instrumentId, (account, market) -> backstops.offer(account, market, notionalMax));
     }

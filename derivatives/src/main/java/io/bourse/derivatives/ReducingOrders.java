@@ -45,7 +45,7 @@ class ReducingOrders {
         return position.reducingOrderCount() + count <= Position.REDUCING_ORDERS_MAX + Position.RESERVED_FOR_STOPS;
     }
 
-    /** Whether an open order has nothing to close, but an entry that can still open its lots. */
+    /** Whether an open order has no position to reduce, but an entry that can still open one. */
     boolean awaitsEntry(final Position position, final Order exit) {
         return position.closableLots(exit.side()) == 0 &&
             (engine.hasOpenEntry(exit) || awaitsEntry(position, exit.side(), exit.flags()));
@@ -67,7 +67,7 @@ class ReducingOrders {
         return Position.REDUCING_ORDERS_MAX + (it.isWaiting ? Position.RESERVED_FOR_STOPS : 0);
     }
 
-    /** Cancels the orders that have nothing left to close, and cuts the resting ones until the rest fits. */
+    /** Cancels the orders that have no position left to reduce, and cuts the resting ones until the rest fits. */
     void fit(final Position position) {
         for (int i = position.reducingOrderCount() - 1; i >= 0; i--) {
             final Order order = engine.order(position.reducingOrderIds.getLong(i));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The market stops that could not close all their lots. Each rests at the mark price, and gives way once a second, up to
+ * The market stops that could not be filled completely. Each rests at the mark price, and gives way once a second, up to
  * the end of the price range. An entry outlasts its order by one visit, so the limit of open orders bounds their number.
  */
 class RestingStops {

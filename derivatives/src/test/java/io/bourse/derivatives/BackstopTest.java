@@ -48,7 +48,7 @@ class BackstopTest {
     }
 
     @Test
-    void shouldSkipAMakerThatHasWithdrawn() {
+    void shouldSkipAMakerThatHasCancelledItsOffer() {
         ok(desk.backstop(MAKER, 1, 0));
         assertDeleveraged();
     }

@@ -248,11 +248,11 @@ final class NaiveOrders {
                 break;
             }
             final boolean isOwn = maker.account == taker.account && defect != Defect.STOPS_TRADE_WITH_THEIR_OWNER;
-            if (isOwn && closesLots(taker)) {
+            if (isOwn && reducesPosition(taker)) {
                 books.tickets.remove(maker);
                 continue;
             }
-            if (isOwn && closesLots(maker)) {
+            if (isOwn && reducesPosition(maker)) {
                 taker.timeInForce = TimeInForce.IOC;
                 break;
             }
@@ -277,7 +277,7 @@ final class NaiveOrders {
         return prices;
     }
 
-    private boolean closesLots(final Ticket it) {
+    private boolean reducesPosition(final Ticket it) {
         return books.closable(it) > 0 && (books.protects(it) || it.has(OrderFlags.LIQUIDATION));
     }
 

@@ -391,7 +391,7 @@ public final class Engine {
     }
 
     /**
-     * Replaces up to {@link MassQuoteRequest#QUOTES_MAX} quotes of a quote set of the account. A rejected side is withdrawn and
+     * Replaces up to {@link MassQuoteRequest#QUOTES_MAX} quotes of a quote set of the account. A rejected side is cancelled and
      * reported by {@link EngineListener#onQuoteRejected}. Outcomes: subject quote set id and the number of rejected sides
      * (count); UNKNOWN_ACCOUNT, ACCOUNT_BLOCKED, SESSION_BLOCKED, QUOTE_SET_DISABLED and, if a quote is not well-formed,
      * UNKNOWN_INSTRUMENT, INVALID_QUANTITY, INVALID_PRICE, QUOTE_CROSSED. See docs/clients/market-making.md.

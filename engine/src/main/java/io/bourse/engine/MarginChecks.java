@@ -74,7 +74,7 @@ class MarginChecks {
         return makerCount >= FORCED_MAKERS_MAX && isForced(taker);
     }
 
-    /** Whether it is a stop that must stay in force until it has closed its lots. */
+    /** Whether it is a stop that must stay in force until it is filled. */
     boolean isProtectiveStop(final Order order) {
         return order.orderType.isStop() && hasMargin(order.instrument) && order.protectsPosition();
     }
@@ -95,24 +95,24 @@ class MarginChecks {
     }
 
     /**
-     * A trade of an account with itself would use up an order that protects its position, and close nothing. Returns the order
+     * A trade of an account with itself would use up an order that protects its position, and reduce nothing. Returns the order
      * that must give way, or null.
      */
     Order ownObstacle(final Order maker, final Order taker) {
         if (maker.account != taker.account) {
             return null;
         }
-        if (closesLots(taker)) {
+        if (reducesPosition(taker)) {
             return maker;
         }
-        return closesLots(maker) ? taker : null;
+        return reducesPosition(maker) ? taker : null;
     }
 
-    private static boolean closesLots(final Order order) {
+    private static boolean reducesPosition(final Order order) {
         return order.protectsPosition() && closableLots(order) > 0;
     }
 
-    /** Whether a triggered stop has nothing to close yet, and must wait for a fill of its entry. */
+    /** Whether a triggered stop has no position to reduce yet, and must wait for a fill of its entry. */
     boolean awaitsEntry(final Order order) {
         return hasMargin(order.instrument) && margining(order.instrument).awaitsEntry(order);
     }

@@ -27,7 +27,7 @@ public interface Margining extends Clearing {
         return null;
     }
 
-    /** Tightens the limit of an order that closes lots to a price at which its owner can afford every fill. */
+    /** Tightens the limit of an order that reduces a position to a price at which its owner can afford every fill. */
     default long affordableTicks(final Order order, final long limitTicks) {
         return limitTicks;
     }
@@ -36,7 +36,7 @@ public interface Margining extends Clearing {
     default void onStopRests(final Order order) {
     }
 
-    /** Whether an exit has nothing to close, but an order that can still open its lots. */
+    /** Whether an exit has no position to reduce, but an order that can still open one. */
     default boolean awaitsEntry(final Order exit) {
         return false;
     }

@@ -21,7 +21,7 @@ public final class OrderFlags {
     private OrderFlags() {
     }
 
-    /** Whether an order with these flags can only close lots. */
+    /** Whether an order with these flags can only reduce a position. */
     public static boolean onlyReduces(final int flags) {
         return (flags & (REDUCE_ONLY | CLOSE_POSITION)) != 0;
     }

@@ -73,7 +73,7 @@ final class OrderLifecycle implements DueTask {
     }
 
     /** Removes an open order from its book or queue and from the open orders. */
-    void withdraw(final Order order) {
+    void remove(final Order order) {
         final Instrument instrument = order.instrument;
         if (order.location == OrderLocation.RESTING) {
             touched.touch(instrument);
@@ -86,7 +86,7 @@ final class OrderLifecycle implements DueTask {
 
     /** Cancels an open order. The object is valid until the next order enters. */
     void cancel(final Order order, final CloseReason reason) {
-        withdraw(order);
+        remove(order);
         report(order);
         listener.onOrderCancelled(order, reason);
         release(order, order.locked);
@@ -97,7 +97,7 @@ final class OrderLifecycle implements DueTask {
 
     /** Expires an open order that is not being matched. */
     void expire(final Order order, final CloseReason reason) {
-        withdraw(order);
+        remove(order);
         expired(order, reason);
     }
 

@@ -6,10 +6,10 @@ public final class Quote {
     public int instrumentId;
     /** Price of the buy side, ticks. */
     public long bidPriceTicks;
-    /** Open quantity of the buy side, lots; 0: withdrawn. */
+    /** Open quantity of the buy side, lots; 0: cancelled. */
     public long bidQuantityLots;
     /** Price of the sell side, ticks. */
     public long askPriceTicks;
-    /** Open quantity of the sell side, lots; 0: withdrawn. */
+    /** Open quantity of the sell side, lots; 0: cancelled. */
     public long askQuantityLots;
 }

@@ -42,7 +42,7 @@ final class SelfTrades {
         long takerLots = 0;
         if (makerEnds) {
             makerLots = maker.remainingLots;
-            lifecycle.withdraw(maker);
+            lifecycle.remove(maker);
             maker.preventedLots += makerLots;
             maker.remainingLots = 0;
         }

@@ -362,7 +362,7 @@ public sealed interface Command extends Message {
     record ShareDeficit(int instrumentId) implements OfFund {
     }
 
-    /** Withdraws the proposal, correction, payment or approval of a withdrawal that waits for a second operator. */
+    /** Cancels the proposal, correction, payment or approval of a withdrawal that waits for a second operator. */
     record Retract(UUID id) implements Command {
     }
 

@@ -84,7 +84,7 @@ public interface ExchangeRows {
      * @param due     from when on its proposer may execute it alone; null for never
      */
     record Proposal(UUID proposalId, UUID proposedBy, String request, Instant proposed, @Nullable Instant due) implements Row {
-        /** Time in which the other operators can withdraw it. */
+        /** Time in which the other operators can cancel it. */
         public static final Duration DELAY = Duration.ofDays(1);
         /** Time after which it ends. */
         public static final Duration LIFE = Duration.ofDays(7);
