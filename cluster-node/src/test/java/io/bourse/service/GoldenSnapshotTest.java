@@ -54,7 +54,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-14.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-15.bin");
+    /** Written by release 0.12.0. */
+    private static final Path FILE_OF_0_12 = Path.of("src/test/resources/snapshots/golden-14.bin");
     /** Written by release 0.11.0. */
     private static final Path FILE_OF_0_11 = Path.of("src/test/resources/snapshots/golden-13.bin");
     /** Written by release 0.10.0. */
@@ -149,6 +151,17 @@ class GoldenSnapshotTest {
 
         assertEquals(RuleLevel.V0_11, engine.ruleLevel());
         assertArrayEquals(Files.readAllBytes(FILE_OF_0_11), join(write(engine)));
+    }
+
+    @Test
+    void shouldWriteAndLoadTheBytesOfRelease012ByItsRules() throws IOException {
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_12), join(write(GoldenState.engine(RuleLevel.V0_12))));
+
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(FILE_OF_0_12), engine);
+
+        assertEquals(RuleLevel.V0_12, engine.ruleLevel());
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_12), join(write(engine)));
     }
 
     @Test

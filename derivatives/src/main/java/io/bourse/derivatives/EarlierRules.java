@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 
 import static io.bourse.engine.RuleLevel.V0_11;
 import static io.bourse.engine.RuleLevel.V0_12;
+import static io.bourse.engine.RuleLevel.V0_13;
 
 /**
  * Creates the parts of perpetuals that behaved differently in an earlier release (docs/reference/earlier-rules.md). Each
@@ -267,6 +268,13 @@ final class EarlierRules {
             void countDeficit(final Margin margin) {
                 if (rules.since(V0_12)) {
                     super.countDeficit(margin);
+                }
+            }
+
+            @Override
+            void onUncovered(final Market market) {
+                if (rules.since(V0_13)) {
+                    super.onUncovered(market);
                 }
             }
         };

@@ -49,7 +49,7 @@ final class PerpetualWork implements DueTask {
 
     @Override
     public long nextDeadlineNs() {
-        return isPending || watch.queue.size() > 0 ? 0 : Math.min(nextTickNs, countdowns.nextDeadlineNs());
+        return isPending || watch.isRetryDue || watch.queue.size() > 0 ? 0 : Math.min(nextTickNs, countdowns.nextDeadlineNs());
     }
 
     @Override

@@ -130,7 +130,19 @@ class Watch implements Runnable {
     void countDeficit(final Margin margin) {
         for (Position it = margin.first(); it != null; it = margin.after(it)) {
             final boolean isCounted = margin.distress.isBankrupt && !it.isFund();
+            final boolean wasUncovered = it.market.isUncovered();
             it.owe(isCounted ? Math.max(0, -it.equityShare()) : 0);
+            if (!wasUncovered && it.market.isUncovered()) {
+                onUncovered(it.market);
+            }
+        }
+    }
+
+    /** The margins that were reviewed before this deficit was counted must not wait for a reopening either. */
+    void onUncovered(final Market market) {
+        if (market.reopenedNs != 0) {
+            isRetryDue = true;
+            engine.extensions().onDeadline(0);
         }
     }
 

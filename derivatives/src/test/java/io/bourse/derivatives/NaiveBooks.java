@@ -42,8 +42,6 @@ final class NaiveBooks {
         long[] safeTimes;
         Long firstStep;
         long waitedAt;
-        /** Its equity when this second's review let it wait for a reopening, or null. */
-        Long equityWhenPassedOver;
         final Map<Long, Long> closedByTime = new HashMap<>();
     }
 
@@ -221,11 +219,8 @@ final class NaiveBooks {
 
     /** What the bankrupts owe in a market. */
     long owed(final NaiveMarket m) {
-        return IntStream.range(1, FUND).mapToLong(a -> owed(a, m)).sum();
-    }
-
-    long owed(final int a, final NaiveMarket m) {
-        return lots[a][m.id] != 0 && equity(a, pocket(a, m)) < 0 ? Math.max(0, -share(a, m)) : 0;
+        return IntStream.range(1, FUND).filter(a -> lots[a][m.id] != 0 && equity(a, pocket(a, m)) < 0)
+            .mapToLong(a -> Math.max(0, -share(a, m))).sum();
     }
 
     boolean isUncovered(final NaiveMarket m) {

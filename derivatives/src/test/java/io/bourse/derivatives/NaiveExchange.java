@@ -139,12 +139,6 @@ final class NaiveExchange {
     }
 
     void tick(final long now) {
-        final Map<Integer, long[]> owedByWaiting = new HashMap<>();
-        for (int a = 1; a < FUND; a++) {
-            final int account = a;
-            owedByWaiting.put(a, books.markets.stream()
-                .mapToLong(m -> isUnsafe(account, books.pocket(account, m)) ? books.owed(account, m) : -1).toArray());
-        }
         for (final NaiveMarket m : books.markets) {
             if (m.state == InstrumentState.DELISTED) {
                 continue;
@@ -156,11 +150,9 @@ final class NaiveExchange {
             }
             if (m.fixRound()) {
                 fund(m);
-                owedByWaiting.keySet().removeIf(a -> books.lots[a][m.id] != 0);
             }
         }
         scan();
-        passOver(owedByWaiting);
         for (final NaiveBooks.Ticket it : books.tickets.stream().filter(each -> each.follows)
             .sorted(Comparator.comparingLong(each -> each.id)).toList()) {
             orders.follow(it);
@@ -168,31 +160,6 @@ final class NaiveExchange {
         }
         books.markets.forEach(this::sell);
         liquidateAll();
-    }
-
-    /**
-     * Margins that wait for a reopening are reviewed once a second, in the order of their accounts. Each sees the deficits of the
-     * later ones as they were a second before, and waits for another second if the fund covers that sum.
-     *
-     * @param owedByWaiting those earlier deficits by account and market, or -1 for a margin that was safe
-     */
-    private void passOver(final Map<Integer, long[]> owedByWaiting) {
-        for (int i = 3; i < 3 * FUND; i++) {
-            final int a = i / 3;
-            final int pocket = i % 3;
-            if (isUnsafe(a, pocket)) {
-                final boolean waits = books.markets.stream().filter(m -> books.pocket(a, m) == pocket && books.lots[a][m.id] != 0)
-                    .noneMatch(m -> m.isLive() || owedAsSeenBy(a, m, owedByWaiting) > Math.max(0, books.equity(FUND, m.id)));
-                books.trouble(a, pocket).equityWhenPassedOver = waits ? Long.valueOf(books.equity(a, pocket)) : null;
-            }
-        }
-    }
-
-    private long owedAsSeenBy(final int a, final NaiveMarket m, final Map<Integer, long[]> owedByWaiting) {
-        return IntStream.range(1, FUND).mapToLong(b -> {
-            final long earlier = b > a && owedByWaiting.containsKey(b) ? owedByWaiting.get(b)[m.id - 1] : -1;
-            return earlier < 0 ? books.owed(b, m) : earlier;
-        }).sum();
     }
 
     /** Does everything that follows a command. */
@@ -268,8 +235,7 @@ final class NaiveExchange {
                 .filter(m -> books.pocket(a, m) == pocket && books.lots[a][m.id] != 0 && books.trouble(a, pocket)
                     .waitedAt != m.now)
                 .filter(m -> m.isLive() || m.isStale && defect == Defect.LIQUIDATES_WHEN_STALE ||
-                    m.state == InstrumentState.TRADING && !m.isStale && books.isUncovered(m) && books.equity(a, pocket) < 0 &&
-                    !Long.valueOf(books.equity(a, pocket)).equals(books.trouble(a, pocket).equityWhenPassedOver))
+                    m.state == InstrumentState.TRADING && !m.isStale && books.isUncovered(m) && books.equity(a, pocket) < 0)
                 .min(Comparator.comparingLong(m -> -m.maintenance(books.notional(a, m))));
             if (largest.isPresent()) {
                 books.tickets.removeIf(it -> it.account == a && (pocket == CROSS || it.market.id == pocket) &&

@@ -50,7 +50,7 @@ class OracleTest {
 
     /** Two deficits exceed the fund only together, and the earlier account is reviewed before the later one's has grown. */
     @Test
-    void shouldAgreeOnWhoWaitsForAReopening() {
+    void shouldLetNoUncoveredDeficitWaitForAReopening() {
         run(192_099_904_302_916L, Defect.NONE);
     }
 

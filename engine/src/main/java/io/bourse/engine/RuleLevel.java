@@ -14,7 +14,9 @@ public enum RuleLevel {
     /** Release 0.11. */
     V0_11(11, 13),
     /** Release 0.12. */
-    V0_12(12, 14);
+    V0_12(12, 14),
+    /** Release 0.13. */
+    V0_13(13, 15);
 
     private static final RuleLevel[] ALL = values();
 

@@ -234,7 +234,7 @@ class EngineLoaderTest {
     @Test
     void shouldRefuseSettingsThatNobodyCanHaveMade() {
         refuses("the first record is kind=3", snapshot -> snapshot.records.subList(0, 3).clear());
-        refuses("format version=15", RecordKind.ENGINE, "formatVersion", 15);
+        refuses("format version=16", RecordKind.ENGINE, "formatVersion", 16);
         refuses("limit code=1 is out of its range", RecordKind.ENGINE, "limit", -1);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 8);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", RuleLevel.newest().code() + 1);

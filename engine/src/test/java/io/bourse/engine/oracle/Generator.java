@@ -36,7 +36,7 @@ final class Generator {
         commands.add(command(CommandKind.LOGON, 0, EngineDriver.GATEWAY_ID, 1));
         commands.add(command(CommandKind.LOGON, 0, EngineDriver.OTHER_GATEWAY_ID, 1));
         // Some runs begin with the earlier rules, and some of those are upgraded on the way.
-        commands.add(command(CommandKind.RULES, 0, swarm.pick(8, 9, 10, 11, 12, 12)));
+        commands.add(command(CommandKind.RULES, 0, swarm.pick(8, 9, 10, 11, 12, 13)));
         for (int asset = 1; asset <= ASSETS; asset++) {
             commands.add(command(CommandKind.DEFINE_ASSET, 0, 'A' + asset, 0, asset == 1 ? swarm.pick(0, 2) : 0));
         }

@@ -99,7 +99,7 @@ final class NaiveEngine {
     }
 
     private void raiseRules(final int level) {
-        if (level <= state.rules || level > 12) {
+        if (level <= state.rules || level > 13) {
             return;
         }
         if (!state.hasRulesOf9()) {
