@@ -193,8 +193,8 @@ class HousekeepingTest {
             setUp(gateway);
             away.awaitCount(2);
             final EventCheckpoint early = away.checkpoint;
-            deposits(gateway, 28_000);
-            away.awaitCount(84_008);
+            deposits(gateway, 61_600);
+            away.awaitCount(184_808);
             final long confirmed = away.checkpoint.nextPosition();
             assertTrue(confirmed > 8 * MEGABYTE, () -> "position " + confirmed);
 
@@ -212,7 +212,7 @@ class HousekeepingTest {
             // A consumer that kept up resumes. One that fell behind gets an error.
             away.reopen();
             gateway.depositSurely(1, 7);
-            away.awaitCount(84_008 + 3);
+            away.awaitCount(184_808 + 3);
             final EventStreamReader late = EventStreamReader.impatient(
                 cluster.connection.aeron(), cluster.endpoints, cluster.key("md-2"), early, (buffer, offset, length, at) -> { });
             final String sentence = assertThrows(EventsRemovedException.class,
@@ -285,10 +285,10 @@ class HousekeepingTest {
         try (TestCluster cluster = new TestCluster(folder, 1).with(SMALL).with("--event-history-max", "5").startAll();
             TestGateway gateway = cluster.gateway(1)) {
             setUp(gateway);
-            deposits(gateway, 8_000);
+            deposits(gateway, 17_600);
             TestCluster.await("events", () -> eventLength(cluster) > 0);
             assertEquals(0, eventStart(cluster));
-            deposits(gateway, 22_000);
+            deposits(gateway, 48_400);
             TestCluster.await("old events to go", () -> eventStart(cluster) >= 4 * MEGABYTE);
             assertTrue(eventLength(cluster) <= 12 * MEGABYTE);
         }

@@ -108,7 +108,9 @@ class BinaryMarketDataTest {
     void shouldNameTheOldestReportWhenEarlierOnesWereRemoved() throws Exception {
         final RestClient user = exchange.trader();
         try (PolledClient trader = new PolledClient(user, gateway.binaryPort())) {
-            trader.exchangeOrders(120, 500);
+            while (!exchange.hasFilledFirstSegments()) {
+                trader.exchangeOrders(1, 500);
+            }
         }
         final long oldest;
         // A replay in progress keeps the member from removing events, so the test watches its files.

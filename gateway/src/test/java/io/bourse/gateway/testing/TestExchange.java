@@ -347,6 +347,11 @@ public final class TestExchange implements AutoCloseable {
         return files.stream().anyMatch(name -> !files.contains(name.replaceFirst("-\\d+\\.rec$", "-0.rec")));
     }
 
+    /** Whether both the log and the events have grown beyond a first segment of 4 MB. */
+    public boolean hasFilledFirstSegments() {
+        return folder.resolve("member/archive").toFile().list((_, name) -> name.endsWith("-4194304.rec")).length >= 2;
+    }
+
     /** The file of a principal's key. */
     public String keyFile(final String principal) throws IOException {
         final Path file = folder.resolve(principal);
