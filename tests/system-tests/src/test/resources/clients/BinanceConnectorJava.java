@@ -43,11 +43,11 @@ final class BinanceConnectorJava {
         HARNESS.test("market data", () -> marketData(market));
         HARNESS.test("orders", () -> orders(trade));
         HARNESS.test("streams", () -> streams(new WebSocketStreamClientImpl(socketUrl), client));
-        final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+        final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
         final WebSocketApiClientImpl socket = new WebSocketApiClientImpl(
             arguments[1], new HmacSignatureGenerator(arguments[2]), socketUrl + "/ws-api/v3");
-        socket.connect(answers::add);
-        HARNESS.test("WebSocket API", () -> socketApi(socket, answers, trade));
+        socket.connect(responses::add);
+        HARNESS.test("WebSocket API", () -> socketApi(socket, responses, trade));
         HARNESS.without(".*[sS]or.*Order|sorOrder", "there are no other venues").without(".*Margin.*", "not for spot trading")
             .without("connect|close.*|account|auth|general|market|trade|userDataStream", "used by the methods that are called")
             .finish(Market.class, Trade.class, UserData.class, WebSocketStreamClientImpl.class, WebSocketApiAccount.class,
@@ -129,78 +129,78 @@ final class BinanceConnectorJava {
         streams.closeAllConnections();
     }
 
-    private static void socketApi(final WebSocketApiClientImpl socket, final BlockingQueue<String> answers,
+    private static void socketApi(final WebSocketApiClientImpl socket, final BlockingQueue<String> responses,
         final Trade trade) throws Exception {
         for (final String name : List.of("ping", "serverTime", "exchangeInfo")) {
-            ask(answers, socket.general(), name, new JSONObject());
+            ask(responses, socket.general(), name, new JSONObject());
         }
         for (final String name : List.of("depth", "recentTrades", "historicalTrades", "aggTrades", "avgPrice")) {
-            ask(answers, socket.market(), name, SYMBOL, new JSONObject());
+            ask(responses, socket.market(), name, SYMBOL, new JSONObject());
         }
-        ask(answers, socket.market(), "klines", SYMBOL, "1m", new JSONObject());
-        ask(answers, socket.market(), "uiKlines", SYMBOL, "1m", new JSONObject());
+        ask(responses, socket.market(), "klines", SYMBOL, "1m", new JSONObject());
+        ask(responses, socket.market(), "uiKlines", SYMBOL, "1m", new JSONObject());
         for (final String name : List.of("ticker24H", "ticker", "tickerPrice", "tickerBook", "tickerTradingDay")) {
-            ask(answers, socket.market(), name, new JSONObject().put("symbol", SYMBOL));
+            ask(responses, socket.market(), name, new JSONObject().put("symbol", SYMBOL));
         }
         final JSONObject limit = new JSONObject().put("timeInForce", "GTC").put("quantity", 0.5).put("price", 40);
-        ask(answers, socket.trade(), "testNewOrder", SYMBOL, "BUY", "LIMIT", new JSONObject(limit.toMap()));
-        final JSONObject order = (JSONObject) ask(answers, socket.trade(), "newOrder", SYMBOL, "BUY", "LIMIT",
+        ask(responses, socket.trade(), "testNewOrder", SYMBOL, "BUY", "LIMIT", new JSONObject(limit.toMap()));
+        final JSONObject order = (JSONObject) ask(responses, socket.trade(), "newOrder", SYMBOL, "BUY", "LIMIT",
             new JSONObject(limit.toMap()));
         final long id = order.getLong("orderId");
-        ask(answers, socket.trade(), "getOrder", SYMBOL, new JSONObject().put("orderId", id));
-        final JSONObject replaced = (JSONObject) ask(answers, socket.trade(), "cancelReplaceOrder", SYMBOL, "STOP_ON_FAILURE",
+        ask(responses, socket.trade(), "getOrder", SYMBOL, new JSONObject().put("orderId", id));
+        final JSONObject replaced = (JSONObject) ask(responses, socket.trade(), "cancelReplaceOrder", SYMBOL, "STOP_ON_FAILURE",
             "BUY", "LIMIT", new JSONObject(limit.toMap()).put("cancelOrderId", id));
-        ask(answers, socket.trade(), "getOpenOrders", new JSONObject().put("symbol", SYMBOL));
-        ask(answers, socket.trade(), "cancelOrder", SYMBOL,
+        ask(responses, socket.trade(), "getOpenOrders", new JSONObject().put("symbol", SYMBOL));
+        ask(responses, socket.trade(), "cancelOrder", SYMBOL,
             new JSONObject().put("orderId", replaced.getJSONObject("newOrderResponse").getLong("orderId")));
-        ask(answers, socket.trade(), "newOrder", SYMBOL, "BUY", "LIMIT", new JSONObject(limit.toMap()));
-        ask(answers, socket.trade(), "cancelAllOpenOrders", SYMBOL, new JSONObject());
-        final long first = newPair(answers, socket);
+        ask(responses, socket.trade(), "newOrder", SYMBOL, "BUY", "LIMIT", new JSONObject(limit.toMap()));
+        ask(responses, socket.trade(), "cancelAllOpenOrders", SYMBOL, new JSONObject());
+        final long first = newPair(responses, socket);
         // The REST client has no method to enter an order list.
         expect(trade, "getOCOOrder", "listOrderStatus", "orderListId", first);
         expect(trade, "getOCOOrders", "0");
         expect(trade, "getOpenOCOOrders", "0");
         expect(trade, "cancelOCO", "orderReports", "symbol", SYMBOL, "orderListId", first);
-        final long second = newPair(answers, socket);
-        ask(answers, socket.trade(), "getOcoOrder", new JSONObject().put("orderListId", second));
-        ask(answers, socket.trade(), "getOpenOcoOrders", new JSONObject());
-        ask(answers, socket.trade(), "cancelOcoOrder", SYMBOL, new JSONObject().put("orderListId", second));
+        final long second = newPair(responses, socket);
+        ask(responses, socket.trade(), "getOcoOrder", new JSONObject().put("orderListId", second));
+        ask(responses, socket.trade(), "getOpenOcoOrders", new JSONObject());
+        ask(responses, socket.trade(), "cancelOcoOrder", SYMBOL, new JSONObject().put("orderListId", second));
         for (final String name : List.of("accountStatus", "accountRateLimitsOrders", "accountAllOcoOrders")) {
-            ask(answers, socket.account(), name, new JSONObject());
+            ask(responses, socket.account(), name, new JSONObject());
         }
         for (final String name : List.of(
             "accountAllOrders", "accountTradeHistory", "accountAllocations", "accountCommissionRates")) {
-            ask(answers, socket.account(), name, SYMBOL, new JSONObject());
+            ask(responses, socket.account(), name, SYMBOL, new JSONObject());
         }
-        ask(answers, socket.account(), "accountPreventedMatches", SYMBOL, new JSONObject().put("preventedMatchId", 1));
+        ask(responses, socket.account(), "accountPreventedMatches", SYMBOL, new JSONObject().put("preventedMatchId", 1));
         for (final String name : List.of("logon", "status", "logout")) {
-            ask(answers, socket.auth(), name, new JSONObject());
+            ask(responses, socket.auth(), name, new JSONObject());
         }
         final JSONObject started =
-            (JSONObject) ask(answers, socket.userDataStream(), "userDataStreamStart", new JSONObject());
-        ask(answers, socket.userDataStream(), "userDataStreamPing", started.getString("listenKey"), new JSONObject());
-        ask(answers, socket.userDataStream(), "userDataStreamStop", started.getString("listenKey"), new JSONObject());
+            (JSONObject) ask(responses, socket.userDataStream(), "userDataStreamStart", new JSONObject());
+        ask(responses, socket.userDataStream(), "userDataStreamPing", started.getString("listenKey"), new JSONObject());
+        ask(responses, socket.userDataStream(), "userDataStreamStop", started.getString("listenKey"), new JSONObject());
         socket.close();
     }
 
-    private static long newPair(final BlockingQueue<String> answers, final WebSocketApiClientImpl socket) throws Exception {
-        return ((JSONObject) ask(answers, socket.trade(), "newOcoOrder", SYMBOL, "BUY", 41.0, 0.5,
+    private static long newPair(final BlockingQueue<String> responses, final WebSocketApiClientImpl socket) throws Exception {
+        return ((JSONObject) ask(responses, socket.trade(), "newOcoOrder", SYMBOL, "BUY", 41.0, 0.5,
             new JSONObject().put("stopPrice", 2000).put("stopLimitPrice", 2001).put("stopLimitTimeInForce", "GTC")))
             .getLong("orderListId");
     }
 
     /** Sends a request of the WebSocket API and returns its result. */
-    private static Object ask(final BlockingQueue<String> answers, final Object api, final String name, final Object... given)
+    private static Object ask(final BlockingQueue<String> responses, final Object api, final String name, final Object... given)
         throws Exception {
         invoke(api, name, given);
-        final String text = answers.poll(Harness.LIMIT_MS, TimeUnit.MILLISECONDS);
+        final String text = responses.poll(Harness.LIMIT_MS, TimeUnit.MILLISECONDS);
         Harness.check(text != null, "no answer to " + name);
-        final JSONObject answer = new JSONObject(text);
-        Harness.check(answer.getInt("status") == 200, name + ": " + text);
-        return answer.get("result");
+        final JSONObject response = new JSONObject(text);
+        Harness.check(response.getInt("status") == 200, name + ": " + text);
+        return response.get("result");
     }
 
-    /** Calls a method and returns a member or element of its answer; the whole answer if {@code member} is empty. */
+    /** Calls a method and returns a member or element of its response; the whole answer if {@code member} is empty. */
     private static Object expect(final Object api, final String name, final String member, final Object... parameters)
         throws Exception {
         final Map<String, Object> map = new LinkedHashMap<>();
@@ -209,14 +209,14 @@ final class BinanceConnectorJava {
         }
         final boolean takesMap = Arrays.stream(api.getClass().getMethods())
             .anyMatch(method -> method.getName().equals(name) && method.getParameterCount() == 1);
-        final Object answer = new JSONTokener(invoke(api, name, takesMap ? new Object[] {map} : new Object[0]).toString())
+        final Object response = new JSONTokener(invoke(api, name, takesMap ? new Object[] {map} : new Object[0]).toString())
             .nextValue();
         if (member.isEmpty()) {
-            return answer;
+            return response;
         }
-        final Object found = answer instanceof final JSONArray array ? array.opt(Integer.parseInt(member)) :
-            ((JSONObject) answer).opt(member);
-        Harness.check(found != null, name + " answers " + answer);
+        final Object found = response instanceof final JSONArray array ? array.opt(Integer.parseInt(member)) :
+            ((JSONObject) response).opt(member);
+        Harness.check(found != null, name + " answers " + response);
         return found;
     }
 

@@ -4,7 +4,7 @@ import io.bourse.schema.AccountsReplyDecoder;
 import io.bourse.schema.ResultCode;
 
 /**
- * The answer to a command or query about users and custody. The module {@code accounts} defines both and their answers.
+ * The response to a command or query about users and custody. The module {@code accounts} defines both and their responses.
  *
  * @param code          OK, or why it was rejected
  * @param subjectId     of a command

@@ -40,7 +40,7 @@ final class ArchiveEvents implements MemberEvents {
         ASKING_POSITION,
         /** The recording and its end position are known; no replay has been requested. */
         READY,
-        /** Waiting for the answer to a replay request. */
+        /** Waiting for the response to a replay request. */
         ASKING_REPLAY,
         /** The replay has started; waiting for its image. */
         AWAITING_IMAGE,
@@ -51,7 +51,7 @@ final class ArchiveEvents implements MemberEvents {
     }
 
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long PING_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int CONTROL_STREAM_ID = 720;
     private static final int REPLAY_STREAM_ID = 721;
@@ -76,7 +76,7 @@ final class ArchiveEvents implements MemberEvents {
     private String failure = "";
     private boolean isPlaceUnknown;
     private long correlationId = NONE;
-    private long answerDeadlineNs;
+    private long responseDeadlineNs;
     private long nextPingNs;
     private long pingCorrelationId = NONE;
     private long recordingId = NONE;
@@ -333,7 +333,7 @@ final class ArchiveEvents implements MemberEvents {
                 pingCorrelationId = id;
             }
             nextPingNs = nowNs + PING_INTERVAL_NS;
-            answerDeadlineNs = nowNs + ANSWER_TIMEOUT_NS;
+            responseDeadlineNs = nowNs + RESPONSE_TIMEOUT_NS;
         }
     }
 
@@ -351,11 +351,11 @@ final class ArchiveEvents implements MemberEvents {
 
     private void await(final Step awaited, final long nowNs) {
         step = awaited;
-        answerDeadlineNs = nowNs + ANSWER_TIMEOUT_NS;
+        responseDeadlineNs = nowNs + RESPONSE_TIMEOUT_NS;
     }
 
     private void checkDeadline(final long nowNs, final String awaited) {
-        if (answerDeadlineNs - nowNs < 0) {
+        if (responseDeadlineNs - nowNs < 0) {
             throw new IllegalStateException("timed out waiting for " + awaited);
         }
     }

@@ -111,7 +111,7 @@ public final class ClusterEventSource implements EventSource {
 
     @Override
     public void wantMarketSnapshot(final boolean isWanted) {
-        // A reader in the past would repeat its request until it reached the first answer.
+        // A reader in the past would repeat its request until it reached the first response.
         final boolean isDue = isWanted && reader.hasReadPast();
         if (pieces == null) {
             session.wantMarketSnapshot(isDue);

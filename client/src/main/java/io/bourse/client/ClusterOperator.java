@@ -35,13 +35,13 @@ import java.util.stream.IntStream;
  */
 public final class ClusterOperator implements AutoCloseable {
     /**
-     * The answer of a member.
+     * The response of a member.
      *
      * @param memberId      id of the member
      * @param eventPosition end position of its recorded events, in bytes; -1 if it did not answer
      * @param failure       the reason why it did not answer; empty if it did
      */
-    public record MemberAnswer(int memberId, long eventPosition, String failure) {
+    public record MemberResponse(int memberId, long eventPosition, String failure) {
         /** Whether the member answered. */
         public boolean isWell() {
             return failure.isEmpty();
@@ -53,7 +53,7 @@ public final class ClusterOperator implements AutoCloseable {
     }
 
     private static final long MESSAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     /** Nothing keeps the session alive between requests, and the leader ends it after 20 s of silence. */
     private static final long SESSION_IDLE_MAX_NS = TimeUnit.SECONDS.toNanos(5);
     /** The leader drops replies that do not fit into the buffer of the session. */
@@ -64,7 +64,7 @@ public final class ClusterOperator implements AutoCloseable {
     private final ClusterEndpoints endpoints;
     private final PrincipalKey key;
     private final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
-    private final Answers accountsAnswers = new Answers();
+    private final Responses accountsResponses = new Responses();
     private AeronCluster accountsSession;
     private long answeredNs;
 
@@ -80,18 +80,18 @@ public final class ClusterOperator implements AutoCloseable {
     }
 
     /** Queries the end position of the recorded events of all members in parallel. */
-    public List<MemberAnswer> members() {
+    public List<MemberResponse> members() {
         return members(connection, endpoints, key);
     }
 
     /** Like {@link #members()}, with the connection and key of any process that may read events, on any thread. */
-    public static List<MemberAnswer> members(
+    public static List<MemberResponse> members(
         final AeronConnection connection, final ClusterEndpoints endpoints, final PrincipalKey key) {
         return members(new AeronTransport(connection, endpoints, key));
     }
 
     /** The same through any transport. */
-    public static List<MemberAnswer> members(final MemberEvents.Source members) {
+    public static List<MemberResponse> members(final MemberEvents.Source members) {
         final List<MemberEvents> asked =
             IntStream.range(0, members.memberCount()).mapToObj(id -> members.events(id, MemberEvents.NONE)).toList();
         try {
@@ -107,7 +107,7 @@ public final class ClusterOperator implements AutoCloseable {
 
     /** Returns the leader; empty if there is none or if it cannot be reached from here. */
     public Optional<Leader> leader() {
-        try (AeronCluster session = open(new Answers())) {
+        try (AeronCluster session = open(new Responses())) {
             return Optional.of(new Leader(session.leaderMemberId(), session.leadershipTermId()));
         } catch (final AeronException nobodyLeads) {
             return Optional.empty();
@@ -120,14 +120,14 @@ public final class ClusterOperator implements AutoCloseable {
      * @throws IllegalStateException if the snapshot was not started; the message contains the reason
      */
     public void snapshot() {
-        final Answers answers = new Answers();
-        try (AeronCluster session = open(answers)) {
+        final Responses responses = new Responses();
+        try (AeronCluster session = open(responses)) {
             final boolean isAnswered = await(() -> session.sendAdminRequestToTakeASnapshot(REQUEST_ID)) && await(() -> {
                 session.pollEgress();
-                return answers.code != null;
+                return responses.code != null;
             });
-            if (!isAnswered || answers.code != AdminResponseCode.OK) {
-                throw new IllegalStateException("no snapshot: " + (isAnswered ? answers.code + " " + answers.message :
+            if (!isAnswered || responses.code != AdminResponseCode.OK) {
+                throw new IllegalStateException("no snapshot: " + (isAnswered ? responses.code + " " + responses.message :
                     "the leader does not respond"));
             }
         } catch (final AeronException nobodyLeads) {
@@ -180,12 +180,12 @@ public final class ClusterOperator implements AutoCloseable {
     /** @param encoder writes a message with a correlation id into the request, and returns its length */
     private List<AccountsReply> ask(final List<byte[]> messages, final ToIntBiFunction<byte[], Long> encoder) {
         final List<AccountsReply> replies = new ArrayList<>();
-        accountsAnswers.replies = replies;
-        final long firstId = accountsAnswers.awaited;
+        accountsResponses.replies = replies;
+        final long firstId = accountsResponses.awaited;
         try {
             if (accountsSession == null || System.nanoTime() - answeredNs > SESSION_IDLE_MAX_NS) {
                 closeAccountsSession();
-                accountsSession = open(accountsAnswers);
+                accountsSession = open(accountsResponses);
             }
             boolean isSent = true;
             for (int i = 0; i < messages.size() && isSent; i++) {
@@ -202,7 +202,7 @@ public final class ClusterOperator implements AutoCloseable {
             throw new IllegalStateException("no leader responds: " + nobodyLeads.getMessage(), nobodyLeads);
         } finally {
             // A late reply to these messages must not be taken for one to the next.
-            accountsAnswers.awaited = firstId + messages.size();
+            accountsResponses.awaited = firstId + messages.size();
         }
         closeAccountsSession();
         throw new IllegalStateException("the leader does not respond");
@@ -217,10 +217,10 @@ public final class ClusterOperator implements AutoCloseable {
         while (accountsSession.pollEgress() > 0) {
             Thread.onSpinWait();
         }
-        return accountsAnswers.replies.size() >= count;
+        return accountsResponses.replies.size() >= count;
     }
 
-    private AeronCluster open(final EgressListener answers) {
+    private AeronCluster open(final EgressListener responses) {
         return AeronCluster.connect(new AeronCluster.Context()
             .aeron(connection.aeron())
             .ownsAeronClient(false)
@@ -228,7 +228,7 @@ public final class ClusterOperator implements AutoCloseable {
             .ingressEndpoints(endpoints.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + ArchiveEvents.localEndpoint(endpoints.archiveControlChannel(0)))
             .egressStreamId(EgressStreams.newId())
-            .egressListener(answers)
+            .egressListener(responses)
             .credentialsSupplier(new PrincipalCredentials(key))
             .messageTimeoutNs(MESSAGE_TIMEOUT_NS));
     }
@@ -237,16 +237,16 @@ public final class ClusterOperator implements AutoCloseable {
         return member.state() == MemberEvents.State.READY || member.state() == MemberEvents.State.FAILED;
     }
 
-    private static MemberAnswer answer(final int memberId, final MemberEvents member, final boolean isAnswered) {
+    private static MemberResponse answer(final int memberId, final MemberEvents member, final boolean isAnswered) {
         final boolean isWell = member.state() == MemberEvents.State.READY;
         final boolean isSilent = !isAnswered || member.failure().contains(TimeoutException.class.getSimpleName());
-        return new MemberAnswer(memberId, isWell ? member.endPosition() : -1,
+        return new MemberResponse(memberId, isWell ? member.endPosition() : -1,
             isWell ? "" : isSilent ? "no response" : member.failure());
     }
 
     private static boolean await(final BooleanSupplier condition) {
         final IdleStrategy idle = new SleepingMillisIdleStrategy();
-        final long deadlineNs = System.nanoTime() + ANSWER_TIMEOUT_NS;
+        final long deadlineNs = System.nanoTime() + RESPONSE_TIMEOUT_NS;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 return false;
@@ -256,8 +256,8 @@ public final class ClusterOperator implements AutoCloseable {
         return true;
     }
 
-    /** Receives the answers of the consensus module, and the replies about users and custody. */
-    private static final class Answers implements EgressListener {
+    /** Receives the responses of the consensus module, and the replies about users and custody. */
+    private static final class Responses implements EgressListener {
         private AdminResponseCode code;
         private String message = "";
         private long awaited = 1;
@@ -267,10 +267,10 @@ public final class ClusterOperator implements AutoCloseable {
         public void onMessage(
             final long clusterSessionId, final long timestamp, final DirectBuffer buffer, final int offset,
             final int length, final Header header) {
-            final AccountsReplyDecoder answer =
+            final AccountsReplyDecoder response =
                 new AccountsReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-            if (answer.correlationId() == awaited) {
-                replies.add(AccountsReply.of(answer));
+            if (response.correlationId() == awaited) {
+                replies.add(AccountsReply.of(response));
                 awaited++;
             }
         }

@@ -10,7 +10,7 @@ import org.agrona.collections.ArrayUtil;
 public final class CommandTelemetry {
     /** Called on the thread of an agent: must not block or keep the decoder. */
     public interface Listener {
-        /** A gateway has the answer to a command of any protocol, {@code latencyNs} after it queued the command. */
+        /** A gateway has the response to a command of any protocol, {@code latencyNs} after it queued the command. */
         void onAnswered(CommandResultDecoder result, long latencyNs);
 
         /** Persistence has read a command. After a failure it reads commands again. */

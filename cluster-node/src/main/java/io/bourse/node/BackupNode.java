@@ -16,10 +16,10 @@ import io.bourse.config.Durability;
 import io.bourse.config.FileSync;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
-import io.bourse.media.AnswerPorts;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
+import io.bourse.media.ResponsePorts;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchiveExtent;
 import io.bourse.node.recording.ArchivePurge;
@@ -477,7 +477,7 @@ public final class BackupNode implements AutoCloseable {
     /** Members reply to exactly the port that they are given. It is unlikely that another process takes it in the meantime. */
     private int freePort() {
         try {
-            return new AnswerPorts(options.endpoints()).free();
+            return new ResponsePorts(options.endpoints()).free();
         } catch (final BindException none) {
             throw new NodeException(none.getMessage(), none);
         }

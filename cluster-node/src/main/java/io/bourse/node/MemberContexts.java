@@ -222,7 +222,7 @@ final class MemberContexts implements AutoCloseable {
             .fileSyncLevel(members.durability().fileSyncLevel());
     }
 
-    /** No answer waits for the service of a follower, so it executes the log in batches. */
+    /** No response waits for the service of a follower, so it executes the log in batches. */
     ClusteredServiceContainer.Context container(final EmbeddedDriver driver, final Aeron aeron, final ConsensusModule module) {
         final AtomicCounter role = module.context().clusterNodeRoleCounter();
         final Inputs inputs = Inputs.ofClient(aeron.clientId())

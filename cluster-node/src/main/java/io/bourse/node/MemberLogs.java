@@ -48,8 +48,8 @@ final class MemberLogs {
     private Range log(final Aeron aeron, final int member) {
         try (AeronArchive archive = AeronArchive.connect(contexts.archiveClientOf(member).aeron(aeron))) {
             return ArchiveExtent.of(archive).log();
-        } catch (final AeronException noAnswer) {
-            LOGGER.debug("{}: member {} did not report its log position: {}", contexts.name(), member, noAnswer.getMessage());
+        } catch (final AeronException noResponse) {
+            LOGGER.debug("{}: member {} did not report its log position: {}", contexts.name(), member, noResponse.getMessage());
             return UNKNOWN;
         }
     }

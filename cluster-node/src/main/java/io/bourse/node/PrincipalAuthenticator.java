@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  */
 final class PrincipalAuthenticator implements Authenticator {
     static final int PENDING_MAX = 1_000;
-    static final long ANSWER_TIMEOUT_MS = 5_000;
+    static final long RESPONSE_TIMEOUT_MS = 5_000;
 
     private static final Logger LOGGER = LoggerFactory.getLogger(PrincipalAuthenticator.class);
     private static final long LOG_INTERVAL_MS = 1_000;
@@ -56,7 +56,7 @@ final class PrincipalAuthenticator implements Authenticator {
             pendingBySessionId.values().removeIf(pending -> pending.deadlineMs - nowMs < 0);
         }
         if (pendingBySessionId.size() < PENDING_MAX && Principal.kindOf(encodedCredentials) != null) {
-            pendingBySessionId.put(sessionId, new Pending(encodedCredentials, nowMs + ANSWER_TIMEOUT_MS));
+            pendingBySessionId.put(sessionId, new Pending(encodedCredentials, nowMs + RESPONSE_TIMEOUT_MS));
         } else {
             pendingBySessionId.remove(sessionId);
         }
@@ -87,11 +87,11 @@ final class PrincipalAuthenticator implements Authenticator {
     @Override
     public void onChallengeResponse(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
         final Pending pending = pendingBySessionId.get(sessionId);
-        if (pending != null && pending.challenge != null && pending.answer == Answer.NONE) {
+        if (pending != null && pending.challenge != null && pending.response == Response.NONE) {
             if (clusterKey.isProof(pending.name, pending.challenge, encodedCredentials)) {
-                pending.answer = pending.deadlineMs - nowMs >= 0 ? Answer.PROOF : Answer.LATE;
+                pending.response = pending.deadlineMs - nowMs >= 0 ? Response.PROOF : Response.LATE;
             } else {
-                pending.answer = Answer.WRONG;
+                pending.response = Response.WRONG;
             }
         }
     }
@@ -101,15 +101,15 @@ final class PrincipalAuthenticator implements Authenticator {
         final Pending pending = pendingBySessionId.get(session.sessionId());
         if (pending == null) {
             reject(session, "it was challenged by an earlier leader", nowMs);
-        } else if (pending.answer == Answer.PROOF) {
+        } else if (pending.response == Response.PROOF) {
             if (session.authenticate(pending.encodedName)) {
                 pendingBySessionId.remove(session.sessionId());
             }
-        } else if (pending.answer == Answer.WRONG) {
+        } else if (pending.response == Response.WRONG) {
             onSuspicious.run();
             reject(session, "its key does not belong to " + pending.name, nowMs);
         } else if (pending.deadlineMs - nowMs < 0) {
-            reject(session, pending.name + " did not respond in " + ANSWER_TIMEOUT_MS / 1_000 + " s", nowMs);
+            reject(session, pending.name + " did not respond in " + RESPONSE_TIMEOUT_MS / 1_000 + " s", nowMs);
         }
     }
 
@@ -126,7 +126,7 @@ final class PrincipalAuthenticator implements Authenticator {
     }
 
     /** What a session has responded to its challenge. Only its first response counts. */
-    private enum Answer { NONE, PROOF, LATE, WRONG }
+    private enum Response { NONE, PROOF, LATE, WRONG }
 
     /** A session that is not authenticated yet. */
     private static final class Pending {
@@ -134,7 +134,7 @@ final class PrincipalAuthenticator implements Authenticator {
         private final String name;
         private final long deadlineMs;
         private byte[] challenge;
-        private Answer answer = Answer.NONE;
+        private Response response = Response.NONE;
 
         private Pending(final byte[] encodedName, final long deadlineMs) {
             this.encodedName = encodedName;

@@ -76,10 +76,10 @@ class PrincipalAuthenticatorTest {
     void shouldWaitForAnAnswerForSoLongAndNoLonger() {
         final Session session = new Session(1);
         connect(session);
-        authenticator.onChallengedSession(session, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS);
+        authenticator.onChallengedSession(session, NOW_MS + PrincipalAuthenticator.RESPONSE_TIMEOUT_MS);
         assertNull(session.end);
         answer(session, key.principal("gw-1").answer(session.challenge),
-            NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
+            NOW_MS + PrincipalAuthenticator.RESPONSE_TIMEOUT_MS + 1);
         assertEquals("rejected", session.end);
         assertEquals(0, rejected, "the key was right");
     }
@@ -88,7 +88,7 @@ class PrincipalAuthenticatorTest {
     void shouldCountAWrongKeyThatComesLate() {
         final Session session = new Session(1);
         connect(session);
-        answer(session, new byte[32], NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
+        answer(session, new byte[32], NOW_MS + PrincipalAuthenticator.RESPONSE_TIMEOUT_MS + 1);
         assertEquals("rejected", session.end);
         assertEquals(1, rejected);
     }
@@ -100,8 +100,8 @@ class PrincipalAuthenticatorTest {
         unreachable.isReachable = false;
         connect(challenged);
         connect(unreachable);
-        authenticator.onChallengedSession(challenged, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
-        authenticator.onConnectedSession(unreachable, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
+        authenticator.onChallengedSession(challenged, NOW_MS + PrincipalAuthenticator.RESPONSE_TIMEOUT_MS + 1);
+        authenticator.onConnectedSession(unreachable, NOW_MS + PrincipalAuthenticator.RESPONSE_TIMEOUT_MS + 1);
         assertEquals("rejected", challenged.end);
         assertEquals("rejected", unreachable.end);
         assertEquals(0, rejected);
@@ -126,8 +126,8 @@ class PrincipalAuthenticatorTest {
         assertEquals(1, rejected);
 
         final Session later = new Session(PrincipalAuthenticator.PENDING_MAX + 1);
-        authenticator.onConnectRequest(later.id, NAME, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
-        authenticator.onConnectedSession(later, NOW_MS + PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 1);
+        authenticator.onConnectRequest(later.id, NAME, NOW_MS + PrincipalAuthenticator.RESPONSE_TIMEOUT_MS + 1);
+        authenticator.onConnectedSession(later, NOW_MS + PrincipalAuthenticator.RESPONSE_TIMEOUT_MS + 1);
         assertEquals(32, later.challenge.length);
     }
 
@@ -136,8 +136,8 @@ class PrincipalAuthenticatorTest {
         authenticator.onConnectedSession(session, NOW_MS);
     }
 
-    private void answer(final Session session, final byte[] answer, final long nowMs) {
-        authenticator.onChallengeResponse(session.id, answer, nowMs);
+    private void answer(final Session session, final byte[] response, final long nowMs) {
+        authenticator.onChallengeResponse(session.id, response, nowMs);
         authenticator.onChallengedSession(session, nowMs);
     }
 

@@ -15,8 +15,8 @@ import io.aeron.security.CredentialsSupplier;
 import io.bourse.client.AeronConnection;
 import io.bourse.client.PrincipalCredentials;
 import io.bourse.config.ClusterKey;
-import io.bourse.media.AnswerPorts;
 import io.bourse.media.EgressStreams;
+import io.bourse.media.ResponsePorts;
 import io.bourse.node.SecurityCounters.Refusal;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
@@ -95,7 +95,7 @@ class SecurityTest {
 
     @Test
     void shouldChallengeAClientThatHasThePortOfTheOneBefore() throws IOException {
-        final String channel = "aeron:udp?endpoint=localhost:" + new AnswerPorts(cluster.endpoints).free();
+        final String channel = "aeron:udp?endpoint=localhost:" + new ResponsePorts(cluster.endpoints).free();
         for (int i = 0; i < 12; i++) {
             // The client leaves without closing its session, so the leader keeps the publication.
             try (AeronConnection own = AeronConnection.connect(null, cluster.endpoints)) {
@@ -137,7 +137,7 @@ class SecurityTest {
     void shouldNotCountAReaderThatPausesInTheHandshake() {
         final long before = refusals(Refusal.ARCHIVE_SESSION);
         final CredentialsSupplier paused = answering("md-1", challenge -> {
-            new CompletableFuture<>().completeOnTimeout(null, PrincipalAuthenticator.ANSWER_TIMEOUT_MS + 500,
+            new CompletableFuture<>().completeOnTimeout(null, PrincipalAuthenticator.RESPONSE_TIMEOUT_MS + 500,
                 TimeUnit.MILLISECONDS).join();
             return cluster.key("md-1").answer(challenge);
         });
@@ -230,7 +230,7 @@ class SecurityTest {
     }
 
     private static AdminResponseCode askForSnapshot(final String name) {
-        final AdminResponseCode[] answer = new AdminResponseCode[1];
+        final AdminResponseCode[] response = new AdminResponseCode[1];
         final EgressListener listener = new EgressListener() {
             @Override
             public void onMessage(
@@ -244,15 +244,15 @@ class SecurityTest {
                 final long clusterSessionId, final long correlationId, final AdminRequestType requestType,
                 final AdminResponseCode responseCode, final String message, final DirectBuffer payload,
                 final int payloadOffset, final int payloadLength) {
-                answer[0] = responseCode;
+                response[0] = responseCode;
             }
         };
         try (AeronCluster session = AeronCluster.connect(context(new PrincipalCredentials(cluster.key(name)))
             .egressListener(listener))) {
             TestCluster.await("the request", () -> session.sendAdminRequestToTakeASnapshot(1));
-            TestCluster.await("the answer", () -> session.pollEgress() >= 0 && answer[0] != null);
+            TestCluster.await("the answer", () -> session.pollEgress() >= 0 && response[0] != null);
         }
-        return answer[0];
+        return response[0];
     }
 
     private static void connectAndClose(final CredentialsSupplier credentials) {
@@ -281,7 +281,7 @@ class SecurityTest {
             .credentialsSupplier(credentials));
     }
 
-    private static CredentialsSupplier answering(final String name, final UnaryOperator<byte[]> answer) {
+    private static CredentialsSupplier answering(final String name, final UnaryOperator<byte[]> response) {
         return new CredentialsSupplier() {
             @Override
             public byte[] encodedCredentials() {
@@ -290,7 +290,7 @@ class SecurityTest {
 
             @Override
             public byte[] onChallenge(final byte[] encodedChallenge) {
-                return answer.apply(encodedChallenge);
+                return response.apply(encodedChallenge);
             }
         };
     }

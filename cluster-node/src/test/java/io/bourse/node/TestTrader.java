@@ -72,13 +72,13 @@ final class TestTrader {
     ResultCode tryLimit(final long account, final Side side, final long priceTicks) {
         encodeOrder(account, side, OrderType.LIMIT, priceTicks, 0, 0);
         final long correlationId = gateway.lastCorrelationId();
-        final ResultCode[] answer = new ResultCode[1];
+        final ResultCode[] response = new ResultCode[1];
         TestCluster.await("result of correlationId=" + correlationId, () -> {
             gateway.poll();
-            answer[0] = answer(correlationId);
-            return answer[0] != null;
+            response[0] = answer(correlationId);
+            return response[0] != null;
         });
-        return answer[0];
+        return response[0];
     }
 
     /** Sends a GTC limit order without waiting for the result. */
@@ -92,7 +92,7 @@ final class TestTrader {
         awaitOk();
     }
 
-    /** As {@link #cancelAll}, without waiting for the answer. */
+    /** As {@link #cancelAll}, without waiting for the response. */
     void sendCancelAll(final long account) {
         final CancelAllEncoder command = new CancelAllEncoder().wrapAndApplyHeader(message, 0, messageHeader);
         gateway.header(command.header(), account, ++gateway.inSequence);
@@ -162,16 +162,16 @@ final class TestTrader {
 
     /** Returns the result code, or null if it has not arrived. */
     private ResultCode answer(final long correlationId) {
-        final ResultCode[] answer = new ResultCode[1];
+        final ResultCode[] response = new ResultCode[1];
         gateway.forEachFrame(frame -> {
             if (EventFrame.templateId(frame, 0) == CommandResultDecoder.TEMPLATE_ID) {
                 final CommandResultDecoder result =
                     new CommandResultDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
                 if (result.correlationId() == correlationId) {
-                    answer[0] = result.resultCode();
+                    response[0] = result.resultCode();
                 }
             }
         });
-        return answer[0];
+        return response[0];
     }
 }

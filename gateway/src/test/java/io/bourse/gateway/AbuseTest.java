@@ -2,7 +2,7 @@ package io.bourse.gateway;
 
 import ch.qos.logback.classic.Level;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.LogRecorder;
 import io.bourse.gateway.testing.RawClient;
@@ -112,7 +112,7 @@ class AbuseTest {
                 route.fields().keySet().forEach(name -> queries.add("?" + market + name + "=" + value));
             }
             for (final String query : queries) {
-                final Answer response = caller.send(route.method(), path(route, value) + query, "");
+                final Response response = caller.send(route.method(), path(route, value) + query, "");
                 assertTrue(response.status() < 500, route.path() + query + ": " + response);
             }
         }
@@ -217,13 +217,13 @@ class AbuseTest {
         return route.path().replaceAll("[{]\\w+}", parameter);
     }
 
-    private static void assertLimited(final String code, final Supplier<Answer> request) {
-        final Answer response = Stream.generate(request).limit(500).filter(Answer::isBusy).findFirst().orElseThrow();
+    private static void assertLimited(final String code, final Supplier<Response> request) {
+        final Response response = Stream.generate(request).limit(500).filter(Response::isBusy).findFirst().orElseThrow();
         assertRefused(429, code, response);
         assertTrue(Integer.parseInt(response.header("Retry-After")) > 0);
     }
 
-    private static void assertRefused(final int status, final String code, final Answer response) {
+    private static void assertRefused(final int status, final String code, final Response response) {
         assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

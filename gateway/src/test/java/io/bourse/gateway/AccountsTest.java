@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.business.users.SecondFactors;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
@@ -65,7 +65,7 @@ class AccountsTest {
         }
     }
 
-    private static void refused(final int status, final String code, final Answer response) throws Exception {
+    private static void refused(final int status, final String code, final Response response) throws Exception {
         assertEquals(status, response.status(), response.body());
         assertEquals(code, response.text("code"), response.body());
         assertTrue(response.text("reason").endsWith("."), response.body());
@@ -81,12 +81,12 @@ class AccountsTest {
 
     private static Person person() throws Exception {
         final String name = "person" + NUMBER.incrementAndGet();
-        final Answer created = ok(anybody.post("/api/v1/users", Map.of("username", name, "password", PASSWORD)));
+        final Response created = ok(anybody.post("/api/v1/users", Map.of("username", name, "password", PASSWORD)));
         return new Person(name, created.text("user_id"),
             anybody.signedBy(created.text("api_key"), created.text("api_secret")));
     }
 
-    private static Answer credit(final RestClient who, final Person to, final String quantity, final String reference)
+    private static Response credit(final RestClient who, final Person to, final String quantity, final String reference)
         throws Exception {
         return who.post("/api/v1/admin/users/" + to.userId + "/deposit",
             Map.of("asset", "QQQ", "quantity", quantity, "reference", reference));
@@ -106,7 +106,7 @@ class AccountsTest {
         refused(401, "NOT_AUTHENTICATED", credit(anybody, person, "1000", "tx-1"));
         assertEquals("0", available(person.key));
 
-        final Answer first = ok(credit(operator, person, "1000", "tx-1"));
+        final Response first = ok(credit(operator, person, "1000", "tx-1"));
         assertEquals("Deposited", first.text("status"));
         // The history has the deposit after this, so the repeat always says when it was credited.
         final JsonNode stored = ok(person.key.get("/api/v1/user/transfers")).json().get(0);
@@ -167,7 +167,7 @@ class AccountsTest {
         final RestClient session = person.logIn();
         final Map<String, RestClient> callers = new LinkedHashMap<>();
         for (final String scopes : List.of("READ", "TRADE", "WITHDRAW", "READ,TRADE,WITHDRAW")) {
-            final Answer key = ok(session.post("/api/v1/keys", Map.of("name", scopes, "scopes", scopes)));
+            final Response key = ok(session.post("/api/v1/keys", Map.of("name", scopes, "scopes", scopes)));
             callers.put(scopes, anybody.signedBy(key.text("api_key"), key.text("api_secret")));
         }
         callers.put("session", session);
@@ -196,7 +196,7 @@ class AccountsTest {
             final String[] words = route.split(" ");
             final List<String> codes = new ArrayList<>();
             for (final RestClient caller : callers.values()) {
-                final Answer response = caller.send(words[0], words[1], "POST".equals(words[0]) ? "{}" : "");
+                final Response response = caller.send(words[0], words[1], "POST".equals(words[0]) ? "{}" : "");
                 codes.add(response.status() == 200 ? "ok" : response.text("code"));
             }
             found.put(route, codes);
@@ -208,7 +208,7 @@ class AccountsTest {
     void shouldListRevokeAndEndKeys() throws Exception {
         final Person person = person();
         final RestClient session = person.logIn();
-        final Answer made = ok(session.post("/api/v1/keys", Map.of("name", "bot", "scopes", "read", "days", 30)));
+        final Response made = ok(session.post("/api/v1/keys", Map.of("name", "bot", "scopes", "read", "days", 30)));
         final JsonNode listed = ok(session.get("/api/v1/keys")).json();
         assertEquals(2, listed.size());
         assertEquals(made.text("api_key"), listed.path(0).path("api_key").asString());
@@ -327,8 +327,8 @@ class AccountsTest {
         final Person person = person();
         final RestClient session = person.logIn();
         for (final String addresses : List.of("127.0.0.0/8, 192.0.2.7", "192.0.2.0/24")) {
-            final Answer made = ok(session.post("/api/v1/keys", Map.of("addresses", addresses)));
-            final Answer used = anybody.signedBy(made.text("api_key"), made.text("api_secret")).get("/api/v1/orders");
+            final Response made = ok(session.post("/api/v1/keys", Map.of("addresses", addresses)));
+            final Response used = anybody.signedBy(made.text("api_key"), made.text("api_secret")).get("/api/v1/orders");
             if (addresses.startsWith("127")) {
                 ok(used);
             } else {
@@ -339,7 +339,7 @@ class AccountsTest {
         refused(400, "BAD_PUBLIC_KEY", session.post("/api/v1/keys", Map.of("public_key", "none")));
 
         final KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-        final Answer made = ok(session.post("/api/v1/keys",
+        final Response made = ok(session.post("/api/v1/keys",
             Map.of("public_key", Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()))));
         assertTrue(!made.json().has("api_secret"), made.body());
         final String timestamp = Long.toString(System.currentTimeMillis());
@@ -368,7 +368,7 @@ class AccountsTest {
         assertEquals("OK", ofMarket.path("outcome").asString());
         assertEquals(operator.apiKey(), ofMarket.path("api_key").asString());
         assertEquals("127.0.0.1", ofMarket.path("address").asString());
-        final Answer ofPerson = ok(operator.get("/api/v1/admin/audit?subject=" + person.name));
+        final Response ofPerson = ok(operator.get("/api/v1/admin/audit?subject=" + person.name));
         assertEquals("NOT_AUTHENTICATED", ofPerson.json().path(0).path("outcome").asString());
         assertEquals(person.userId, ofPerson.json().path(1).path("before").path("user_id").asString());
         final String all = ok(operator.get("/api/v1/admin/audit?limit=1000")).body();
@@ -413,7 +413,7 @@ class AccountsTest {
                 otherKey = null;
             }
             if (otherKey == null || otherKey.get("/api/v1/orders").status() == 401) {
-                final Answer key = ok(otherSession.post("/api/v1/keys", Map.of("scopes", "READ,TRADE,WITHDRAW")));
+                final Response key = ok(otherSession.post("/api/v1/keys", Map.of("scopes", "READ,TRADE,WITHDRAW")));
                 otherKey = anybody.signedBy(key.text("api_key"), key.text("api_secret"));
             }
             final Map<String, String> expected = new LinkedHashMap<>();
@@ -430,7 +430,7 @@ class AccountsTest {
                     case "session" -> otherSession;
                     default -> otherKey;
                 };
-                final Answer response = ask(caller, route, target, values);
+                final Response response = ask(caller, route, target, values);
                 final boolean isRight = "own".equals(each.getValue()) ? response.status() != 401 && response.status() != 500 :
                     each.getValue().equals(Integer.toString(response.status()));
                 if (!isRight || response.body().contains("\"order_id\":\"" + orderId + '"') || response.body()
@@ -458,7 +458,7 @@ class AccountsTest {
         return route.access() == Access.LOGIN || route.path().endsWith("/withdraw");
     }
 
-    private static Answer ask(
+    private static Response ask(
         final RestClient caller, final Route route, final String target, final Map<String, Object> values) throws Exception {
         final Map<String, Object> known = new LinkedHashMap<>(values);
         known.keySet().retainAll(route.fields().keySet());
@@ -494,7 +494,7 @@ class AccountsTest {
         }
         // The first delay of a second can pass while a busy machine hashes the guess. Each further guess doubles it.
         TestExchange.await(() -> anybody.post("/api/v1/session", guess).headers().firstValueAsLong("Retry-After").orElse(0) > 1);
-        final Answer response = anybody.send(anybody.request("POST", "/api/v1/session",
+        final Response response = anybody.send(anybody.request("POST", "/api/v1/session",
             "{\"username\":\"" + person.name + "\",\"password\":\"" + PASSWORD + "\"}"));
         assertEquals(429, response.status(), response.body());
         assertTrue(response.headers().firstValueAsLong("Retry-After").orElse(0) >= 1);
@@ -547,7 +547,7 @@ class AccountsTest {
         ok(operator.post("/api/v1/admin/assets", Map.of("symbol", "FULL", "decimals", 0)));
         ok(operator.post("/api/v1/admin/assets", Map.of("symbol", "TINY", "decimals", 18)));
         fillSupply("FULL", person);
-        final Answer created = ok(demo.post("/api/v1/users", Map.of("username", person.name + "2", "password", PASSWORD)));
+        final Response created = ok(demo.post("/api/v1/users", Map.of("username", person.name + "2", "password", PASSWORD)));
         final RestClient user = demo.signedBy(created.text("api_key"), created.text("api_secret"));
         final String balances = ok(user.get("/api/v1/user/balances")).body();
         assertTrue(balances.contains("QQQ") && balances.contains("TINY") && !balances.contains("FULL"), balances);
@@ -557,7 +557,7 @@ class AccountsTest {
 
     /** One account can deposit only a share of the supply, so each share is passed on to the holder. */
     private static void fillSupply(final String asset, final Person holder) throws Exception {
-        final Answer created = ok(anybody.post("/api/v1/users", Map.of("username", holder.name + "3", "password", PASSWORD)));
+        final Response created = ok(anybody.post("/api/v1/users", Map.of("username", holder.name + "3", "password", PASSWORD)));
         final RestClient payer = anybody.withToken(
             ok(anybody.post("/api/v1/session", Map.of("username", holder.name + "3", "password", PASSWORD))).text("token"));
         ok(payer.post("/api/v1/user/addresses", Map.of("asset", asset, "address", "user:" + holder.userId)));
@@ -590,7 +590,7 @@ class AccountsTest {
 
     @Test
     void shouldRefuseUnsignedUsersThatComeThroughAProxy() throws Exception {
-        final Answer user = ok(demo.post("/api/v1/users", Map.of()));
+        final Response user = ok(demo.post("/api/v1/users", Map.of()));
         final String target = "/api/v1/user/balances?user_id=" + user.text("user_id");
         ok(demo.get(target));
         refused(401, "NOT_AUTHENTICATED", anybody.get(target));
@@ -625,17 +625,17 @@ class AccountsTest {
         final long nowMs = System.currentTimeMillis();
         for (final String timestamp : List.of(Long.toString(nowMs - 6_000), Long.toString(nowMs + 7_000),
             Long.toString(nowMs / 1_000), "now", "1".repeat(16))) {
-            final Answer response = signedAt(person, "GET", "/api/v1/user/balances", "", timestamp);
+            final Response response = signedAt(person, "GET", "/api/v1/user/balances", "", timestamp);
             refused(401, "BAD_TIMESTAMP", response);
             assertTrue(Math.abs(response.json().path("server_time").asLong() - nowMs) < 5_000, response.body());
         }
-        final Answer time =
+        final Response time =
             anybody.send(anybody.request("GET", "/api/v1/time", ""));
         assertNotEquals("", time.headers().firstValue("Date").orElse(""));
         assertEquals("timeout=115", time.headers().firstValue("Keep-Alive").orElse(""));
     }
 
-    private static Answer signedAt(
+    private static Response signedAt(
         final Person person, final String method, final String target, final String body, final String timestamp)
         throws Exception {
         return anybody.send(anybody.request(method, target, body).header("X-API-KEY", person.key.apiKey())

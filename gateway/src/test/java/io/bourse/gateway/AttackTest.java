@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.business.users.SecondFactors;
 import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
@@ -67,7 +67,7 @@ class AttackTest {
         final RestClient key = person().key;
         final Map<String, String> headers = key.signatureHeaders("POST", ORDER, TERMS);
 
-        final List<CompletableFuture<Answer>> responses = Stream.of(here, there, here, there).map(gateway ->
+        final List<CompletableFuture<Response>> responses = Stream.of(here, there, here, there).map(gateway ->
             CompletableFuture.supplyAsync(() -> gateway.sendWith("POST", ORDER, TERMS, headers))).toList();
 
         assertEquals(List.of(200, 409, 409, 409), responses.stream().map(response -> response.join().status()).sorted().toList());
@@ -142,7 +142,7 @@ class AttackTest {
 
     @Test
     void shouldNotMoveASubscriptionToAnOperatorOrToAKeyThatMayNotRead() throws Exception {
-        final Answer made = ok(person().session(here).post("/api/v1/keys", Map.of("scopes", "TRADE")));
+        final Response made = ok(person().session(here).post("/api/v1/keys", Map.of("scopes", "TRADE")));
         try (WebSocketClient socket = new WebSocketClient(port)) {
             assertEquals("", authenticate(socket, person().key));
             ask(socket, "SUBSCRIBE", List.of("user"));
@@ -308,7 +308,7 @@ class AttackTest {
             .json().at("/recovery_codes/0").asString();
     }
 
-    private static Answer reset(final String name, final String code) {
+    private static Response reset(final String name, final String code) {
         return here.post("/api/v1/password-reset",
             Map.of("username", name, "recovery_code", code, "new_password", "battery staple"));
     }
@@ -318,21 +318,21 @@ class AttackTest {
             .text("address_id");
     }
 
-    private static Answer pay(final Person person, final String target, final int quantity) {
+    private static Response pay(final Person person, final String target, final int quantity) {
         return person.key.post("/api/v1/user/" + target,
             Map.of("asset", "QQQ", "quantity", quantity, "idempotency_key", UUID.randomUUID().toString()));
     }
 
     private static Person person() {
         final String name = UUID.randomUUID().toString();
-        final Answer made = ok(here.post("/api/v1/users", Map.of("username", name, "password", PASSWORD)));
+        final Response made = ok(here.post("/api/v1/users", Map.of("username", name, "password", PASSWORD)));
         ok(exchange.operator().post("/api/v1/admin/users/" + made.text("user_id") + "/deposit",
             Map.of("asset", "QQQ", "quantity", "100", "reference", name)));
         return new Person(name, made.text("user_id"), here.signedBy(made.text("api_key"), made.text("api_secret")),
             ok(logIn(name, PASSWORD)).text("token"));
     }
 
-    private static Answer logIn(final String name, final String password) {
+    private static Response logIn(final String name, final String password) {
         return here.post("/api/v1/session", Map.of("username", name, "password", password));
     }
 
@@ -345,7 +345,7 @@ class AttackTest {
         return path + "?" + query + "&signature=" + RestClient.sign(key.apiSecret(), query);
     }
 
-    private static Answer compatible(final RestClient gateway, final RestClient key, final String method, final String target) {
+    private static Response compatible(final RestClient gateway, final RestClient key, final String method, final String target) {
         return gateway.sendWith(method, "/api/v3/" + target, "", Map.of("X-MBX-APIKEY", key.apiKey()));
     }
 
@@ -361,7 +361,7 @@ class AttackTest {
         return socket.awaitReply();
     }
 
-    private static void refused(final int status, final String code, final Answer response) {
+    private static void refused(final int status, final String code, final Response response) {
         assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.BeforeAll;
@@ -163,7 +163,7 @@ abstract class BookingsCases {
         ok(credit(read(head + "2026-03-04,50,Ada,@0,1050").get(0), 0));
         read(head + "2026-03-05,61,Ben,@1,70061\n2026-03-06,9,Cem,rent,70070");
 
-        final Answer removed = ok(operator.delete(path + "/bank-statement?from_day=2026-03-05&to_day=2026-03-06"));
+        final Response removed = ok(operator.delete(path + "/bank-statement?from_day=2026-03-05&to_day=2026-03-06"));
         assertEquals("2 0", removed.text("voided_bookings") + " " + removed.text("kept_bookings"));
         assertEquals("1050", ok(operator.get(path + "/bank-reconciliation")).text("bank_balance"));
         assertStates("CREDITED CLOSED CLOSED", RestClient.JSON.valueToTree(all()));
@@ -232,7 +232,7 @@ abstract class BookingsCases {
         ok(decide(rows.get(3), Map.of("booking_outcome", "SENT_BACK", "partner", id(rows.get(2)))));
         ok(decide(read(head + "2026-03-09,-5,Bank,Account fee,1605").get(0), Map.of("booking_outcome", "OWN")));
 
-        final Answer books = ok(operator.get(path + "/bank-reconciliation"));
+        final Response books = ok(operator.get(path + "/bank-reconciliation"));
         assertEquals("1605 500", books.text("bank_balance") + " " + books.text("ledger_total"));
         assertEquals(
             Map.of("OPENING_BALANCE", 1000, "MISSING_STATEMENTS", 70, "OPEN_BOOKINGS", 40, "OWN_MONEY", -5), differences());
@@ -427,7 +427,7 @@ abstract class BookingsCases {
         return ok(upload(file, Map.of())).json().path("bookings");
     }
 
-    private Answer upload(final String file, final Map<String, String> options) {
+    private Response upload(final String file, final Map<String, String> options) {
         final String text = Pattern.compile("@(\\d)").matcher(file)
             .replaceAll(mark -> references.get(Integer.parseInt(mark.group(1))));
         final Map<String, Object> body = new HashMap<>(options);
@@ -435,7 +435,7 @@ abstract class BookingsCases {
         return operator.post(path + "/bank-statement", body);
     }
 
-    private Answer upload(final byte[] file) {
+    private Response upload(final byte[] file) {
         return operator.post(path + "/bank-statement", Map.of("file", Base64.getUrlEncoder().encodeToString(file)));
     }
 
@@ -458,15 +458,15 @@ abstract class BookingsCases {
         return bytes.toByteArray();
     }
 
-    private Answer decide(final JsonNode row, final Map<String, Object> decision) {
+    private Response decide(final JsonNode row, final Map<String, Object> decision) {
         return operator.post(path + "/bank-bookings/" + id(row), decision);
     }
 
-    private Answer credit(final JsonNode row, final int customer) {
+    private Response credit(final JsonNode row, final int customer) {
         return deposit(customer, row.path("quantity").asString(), row.path("reference").asString());
     }
 
-    private Answer deposit(final int customer, final String quantity, final String reference) {
+    private Response deposit(final int customer, final String quantity, final String reference) {
         return operator.post("/api/v1/admin/users/" + CUSTOMERS.get(customer).userId() + "/deposit",
             Map.of("asset", asset, "quantity", quantity, "reference", reference));
     }

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.engine.EngineLimits;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
@@ -59,13 +59,13 @@ abstract class CompatibleApiCases {
         return parameters + (parameters.isEmpty() ? "" : "&") + "timestamp=" + System.currentTimeMillis();
     }
 
-    private static Answer send(final String method, final String target, final String form) throws Exception {
+    private static Response send(final String method, final String target, final String form) throws Exception {
         final HttpRequest.Builder request = user.request(method, target, "").header("X-MBX-APIKEY", user.apiKey());
         return user.send(form.isEmpty() ? request : request.method(method, HttpRequest.BodyPublishers.ofString(form))
             .header("Content-Type", "application/x-www-form-urlencoded"));
     }
 
-    private static Answer signed(final String method, final String path, final String parameters) throws Exception {
+    private static Response signed(final String method, final String path, final String parameters) throws Exception {
         final String query = timed(parameters);
         return send(method, path + "?" + query + "&signature=" + RestClient.sign(user.apiSecret(), query), "");
     }
@@ -115,7 +115,7 @@ abstract class CompatibleApiCases {
         for (final String price : List.of("1", "2", "3", "4")) {
             final String form = timed(LIMIT + price);
             final String signature = RestClient.sign(user.apiSecret(), form);
-            final Answer response = switch (price) {
+            final Response response = switch (price) {
                 case "1" -> send("POST", "/api/v3/order?" + form + "&signature=" + signature.toUpperCase(), "");
                 case "2" -> send("POST", "/api/v3/order", form + "&signature=" + signature);
                 case "3" -> send("POST", "/api/v3/order?signature=" + signature, form);
@@ -133,7 +133,7 @@ abstract class CompatibleApiCases {
         for (final Map.Entry<String, Integer> each : Map.of(LIMIT + "1.001", -1013, LIMIT + "0.5", -1013, LIMIT + "ten", -1100,
             LIMIT + "9000000", -2010, "symbol=NONE&side=BUY&type=MARKET&quantity=1", -1121, "symbol=CCCQQQ&type=MARKET", -1102,
             "symbol=CCCQQQ&side=HOLD&type=MARKET&quantity=1", -1117, "symbol=CCCQQQ&side=BUY&type=BEST", -1116).entrySet()) {
-            final Answer response = signed("POST", "/api/v3/order", each.getKey());
+            final Response response = signed("POST", "/api/v3/order", each.getKey());
             assertEquals(400, response.status(), response.body());
             assertEquals(each.getValue(), response.json().path("code").asInt(), each.getKey() + ": " + response.body());
         }
@@ -225,7 +225,7 @@ abstract class CompatibleApiCases {
     void shouldReplaceAnOrderOrSayWhichHalfFailed() throws Exception {
         final String id = signed("POST", "/api/v3/order", LIMIT + "6").text("orderId");
         final String both = "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=";
-        final Answer broke = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "9000000" + both + id);
+        final Response broke = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "9000000" + both + id);
         assertEquals("409 -2021 SUCCESS FAILURE", halves(broke));
         assertEquals("400 -2022 FAILURE NOT_ATTEMPTED",
             halves(signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6" + both + id)));
@@ -263,7 +263,7 @@ abstract class CompatibleApiCases {
     }
 
     /** Replaces an order until that is refused. Rejected lists use up the rate, which begins anew every 10 s. */
-    private static Answer replaceAboveTheRate(final String mode) throws Exception {
+    private static Response replaceAboveTheRate(final String mode) throws Exception {
         final String rejected = "symbol=CCCQQQ&workingType=LIMIT&workingTimeInForce=GTC&workingSide=BUY&workingQuantity=1" +
             "&workingPrice=0.01&pendingSide=SELL&pendingQuantity=1&pendingAboveType=LIMIT_MAKER&pendingAbovePrice=25" +
             "&pendingBelowType=STOP_LOSS&pendingBelowStopPrice=18&listClientOrderId=";
@@ -274,7 +274,7 @@ abstract class CompatibleApiCases {
             }
             return null;
         };
-        Answer response;
+        Response response;
         do {
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 threads.invokeAll(Collections.nCopies(16, useUp));
@@ -291,10 +291,10 @@ abstract class CompatibleApiCases {
             socket.send(message(1, "userDataStream.subscribe.signature", ""));
             socket.awaitReply();
             signed("POST", "/api/v3/order", LIMIT + "6&newClientOrderId=one").ok();
-            final Answer replaced = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6&newClientOrderId=two" +
+            final Response replaced = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6&newClientOrderId=two" +
                 "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=one&cancelNewClientOrderId=end-one").ok();
             assertEquals("end-one", replaced.json().at("/cancelResponse/clientOrderId").asString());
-            final Answer cancelled =
+            final Response cancelled =
                 signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&origClientOrderId=two&newClientOrderId=end-two").ok();
             assertEquals("two end-two", cancelled.text("origClientOrderId") + ' ' + cancelled.text("clientOrderId"));
 
@@ -326,7 +326,7 @@ abstract class CompatibleApiCases {
             for (int i = 0; i < 6; i++) {
                 final long lastMs = timeMs;
                 TestExchange.await(() -> System.currentTimeMillis() > lastMs + 1);
-                final Answer order = signed("POST", "/api/v3/order",
+                final Response order = signed("POST", "/api/v3/order",
                     "symbol=PPPQQQ&type=LIMIT&timeInForce=GTC&quantity=1&price=2&side=" + (i % 2 == 0 ? "BUY" : "SELL")).ok();
                 orderIds.add(order.text("orderId"));
                 timeMs = order.json().path("transactTime").asLong();
@@ -395,17 +395,17 @@ abstract class CompatibleApiCases {
             final String name = "symbol=CCCQQQ&orderId=" +
                 signed("POST", "/api/v3/order", LIMIT + "6&newClientOrderId=first").ok().text("orderId");
             final String rename = name + "&newQty=0.5&newClientOrderId=second";
-            final CompletableFuture<Answer> amend = CompletableFuture.supplyAsync(
+            final CompletableFuture<Response> amend = CompletableFuture.supplyAsync(
                 () -> assertDoesNotThrow(() -> signed("PUT", "/api/v3/order/amend/keepPriority", rename)));
 
-            final Answer cancelled = signed("DELETE", "/api/v3/order", name).ok();
+            final Response cancelled = signed("DELETE", "/api/v3/order", name).ok();
 
             assertEquals(amend.get().isOk() ? "second 0.50000000" : "first 1.00000000",
                 cancelled.text("origClientOrderId") + ' ' + cancelled.text("origQty"));
         }
     }
 
-    private static String halves(final Answer response) throws Exception {
+    private static String halves(final Response response) throws Exception {
         final JsonNode data = response.json().path("data");
         return response.status() + " " + response.json().path("code").asInt() + ' ' + data.path("cancelResult").asString() + ' ' +
             data.path("newOrderResult").asString();
@@ -452,7 +452,7 @@ abstract class CompatibleApiCases {
             // Only PostgreSQL has the id of the early list. Nothing but the report of its end may wait for that.
             exchange.stopConsumers();
             try {
-                final Answer early = signed("POST", "/api/v3/orderList/oco", pair + "early").ok();
+                final Response early = signed("POST", "/api/v3/orderList/oco", pair + "early").ok();
                 socket.send(message(1, "userDataStream.subscribe.signature", ""));
                 assertEquals(200, socket.awaitReply().path("status").asInt());
                 signed("DELETE", "/api/v3/orderList", "symbol=CCCQQQ&orderListId=" + early.text("orderListId"));
@@ -493,7 +493,7 @@ abstract class CompatibleApiCases {
     void shouldCancelAPairByEitherOfItsIds() throws Exception {
         final String pair = "symbol=CCCQQQ&side=BUY&quantity=1&belowType=LIMIT_MAKER&belowPrice=2&aboveType=STOP_LOSS_LIMIT" +
             "&aboveStopPrice=900&abovePrice=901&listClientOrderId=pair";
-        final Answer first = signed("POST", "/api/v3/orderList/oco", pair);
+        final Response first = signed("POST", "/api/v3/orderList/oco", pair);
         assertEquals(200, first.status(), first.body());
         assertEquals(2, signed("DELETE", "/api/v3/orderList", "symbol=CCCQQQ&orderListId=" + first.text("orderListId")).json()
             .path("orderReports").size());
@@ -545,7 +545,7 @@ abstract class CompatibleApiCases {
         """)
     void shouldRefuseWhatItWouldIgnoreAndNameIt(final String route, final String parameters, final int code, final String name)
         throws Exception {
-        final Answer response = signed(route.split(" ")[0], route.split(" ")[1], "symbol=CCCQQQ&" + parameters);
+        final Response response = signed(route.split(" ")[0], route.split(" ")[1], "symbol=CCCQQQ&" + parameters);
         assertEquals(code, response.json().path("code").asInt(), response.body());
         assertTrue(response.text("msg").contains(name), response.body());
     }
@@ -653,7 +653,7 @@ abstract class CompatibleApiCases {
             assertTrue(socket.awaitReply().at("/result/authorizedSince").asLong() >= fromUs);
             socket.send("{\"id\":2,\"method\":\"userDataStream.subscribe\"}");
             socket.awaitReply();
-            final Answer placed = signed("POST", "/api/v3/order", LIMIT + "3");
+            final Response placed = signed("POST", "/api/v3/order", LIMIT + "3");
             final JsonNode report = socket.awaitReply().path("event");
             assertEquals(placed.text("transactTime") + "000 " + placed.text("orderId") + " -1",
                 report.path("T") + " " + report.path("i") + " " + report.path("t"));
@@ -722,7 +722,7 @@ abstract class CompatibleApiCases {
         assertEquals("{\"code\":-2013,\"msg\":\"Order does not exist.\"}", signed("GET", "/api/v3/order", unknown).body());
         assertEquals("{\"code\":-2011,\"msg\":\"Unknown order sent.\"}", signed("DELETE", "/api/v3/order", unknown).body());
         final String late = "timestamp=" + (System.currentTimeMillis() - 20_000);
-        final Answer response =
+        final Response response =
             send("GET", "/api/v3/account?" + late + "&signature=" + RestClient.sign(user.apiSecret(), late), "");
         assertTrue(response.body().contains("-1021") && response.text("msg").startsWith("Timestamp for this request"),
             response.body());
@@ -731,10 +731,11 @@ abstract class CompatibleApiCases {
     /** freqtrade enters its stop at the exchange, reads it, and cancels it before it sells. */
     @Test
     void shouldKeepTheStopOfFreqtradeAndItsLabels() throws Exception {
-        final Answer entered = signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=BUY&type=STOP_LOSS_LIMIT&timeInForce=GTC" +
+        final Response entered = signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=BUY&type=STOP_LOSS_LIMIT&timeInForce=GTC" +
             "&quantity=2&stopPrice=900&price=901&newOrderRespType=FULL&strategyId=5&strategyType=1000000");
         final String name = "symbol=CCCQQQ&orderId=" + entered.text("orderId");
-        for (final Answer order : List.of(entered, signed("GET", "/api/v3/order", name), signed("DELETE", "/api/v3/order", name),
+        for (final Response order : List.of(entered, signed("GET", "/api/v3/order", name),
+            signed("DELETE", "/api/v3/order", name),
             signed("GET", "/api/v3/order", name))) {
             assertEquals(List.of("900.00000000", "5", "1000000"),
                 List.of(order.text("stopPrice"), order.text("strategyId"), order.text("strategyType")), order.body());
@@ -743,13 +744,13 @@ abstract class CompatibleApiCases {
 
     @Test
     void shouldShowWhenAnOpenOrderLastChanged() throws Exception {
-        final Answer entered =
+        final Response entered =
             signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=BUY&type=LIMIT&timeInForce=GTC&quantity=9&price=1");
         final String name = "symbol=CCCQQQ&orderId=" + entered.text("orderId");
         TestExchange.await(() -> System.currentTimeMillis() > entered.json().path("transactTime").asLong() + 1);
-        final Answer amended = signed("PUT", "/api/v3/order/amend/keepPriority", name + "&newQty=8");
+        final Response amended = signed("PUT", "/api/v3/order/amend/keepPriority", name + "&newQty=8");
 
-        final Answer order = signed("GET", "/api/v3/order", name);
+        final Response order = signed("GET", "/api/v3/order", name);
 
         assertEquals(List.of(entered.text("transactTime"), amended.text("transactTime")),
             List.of(order.text("time"), order.text("updateTime")));
@@ -771,7 +772,7 @@ abstract class CompatibleApiCases {
         final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order",
             "symbol=CCCQQQ&side=BUY&type=STOP_LOSS&quantity=1&trailingDelta=100" + activation).text("orderId");
         for (int i = 0; i < 2; i++) {
-            final Answer order = signed("GET", "/api/v3/order", name);
+            final Response order = signed("GET", "/api/v3/order", name);
             assertEquals("false -1 100",
                 order.text("isWorking") + ' ' + order.text("workingTime") + ' ' + order.text("trailingDelta"));
             signed("DELETE", "/api/v3/order", name);
@@ -782,7 +783,7 @@ abstract class CompatibleApiCases {
     void shouldSellForAnAmount() throws Exception {
         final RestClient other = TestExchange.client(exchange.port()).newUser();
         other.post("/api/v1/order", Map.of("market", "CCC_QQQ", "side", "BUY", "price", "8", "quantity", "2")).ok();
-        final Answer sold = signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=SELL&type=MARKET&quoteOrderQty=10");
+        final Response sold = signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=SELL&type=MARKET&quoteOrderQty=10");
         assertEquals("FILLED 1.25000000 10.00000000",
             sold.text("status") + ' ' + sold.text("executedQty") + ' ' + sold.text("cummulativeQuoteQty"));
         assertEquals("1.25",
@@ -798,7 +799,7 @@ abstract class CompatibleApiCases {
             final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order", LIMIT + "7").text("orderId");
             final Map<String, String> taker = Map.of("market", "CCC_QQQ", "side", "SELL", "price", "7", "time_in_force", "IOC",
                 "quantity", round % 4 == 0 ? "1" : "0.5");
-            final CompletableFuture<Answer> taken = CompletableFuture.supplyAsync(() -> other.post("/api/v1/order", taker));
+            final CompletableFuture<Response> taken = CompletableFuture.supplyAsync(() -> other.post("/api/v1/order", taker));
             final boolean isAll = round % 2 == 0;
             final JsonNode response = isAll ? signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().path(0) :
                 signed("DELETE", "/api/v3/order", name + "&cancelRestrictions=ONLY_NEW").json();

@@ -3,7 +3,7 @@ package io.bourse.gateway;
 import ch.qos.logback.classic.Level;
 import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.LogRecorder;
 import io.bourse.gateway.testing.TestExchange;
 import io.micrometer.core.instrument.Gauge;
@@ -59,7 +59,7 @@ abstract class CustodyCases {
         gateway = exchange.gateway(2, "--identity", "signed", "--address-delay", "0");
         final RestClient anybody = TestExchange.client(gateway.port());
         operator = anybody.signedBy(exchange.operator().apiKey(), exchange.operator().apiSecret());
-        final Answer created = ok(anybody.post("/api/v1/users", Map.of("username", "owner", "password", PASSWORD)));
+        final Response created = ok(anybody.post("/api/v1/users", Map.of("username", "owner", "password", PASSWORD)));
         userId = created.text("user_id");
         user = anybody.signedBy(created.text("api_key"), created.text("api_secret"));
         session = anybody.withToken(
@@ -84,7 +84,7 @@ abstract class CustodyCases {
         return ok(operator.get(path)).json().findValuesAsString("withdrawal_id");
     }
 
-    private static void refused(final int status, final String code, final Answer response) throws Exception {
+    private static void refused(final int status, final String code, final Response response) throws Exception {
         assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 
@@ -131,16 +131,16 @@ abstract class CustodyCases {
         final List<RestClient> custodians = List.of(operator, exchange.operator());
         final List<String> paths = new ArrayList<>();
         for (int i = 0; i < custodians.size(); i++) {
-            final Answer created = ok(TestExchange.client(exchange.port()).post("/api/v1/users", Map.of()));
+            final Response created = ok(TestExchange.client(exchange.port()).post("/api/v1/users", Map.of()));
             paths.add("/api/v1/admin/users/" + created.text("user_id") + "/deposit");
         }
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int round = 0; round < 10; round++) {
                 final Map<String, String> payment = Map.of("asset", "BIG", "quantity", "1", "reference", "race-" + round);
-                final Future<Answer> first = threads.submit(() -> custodians.getFirst().post(paths.getFirst(), payment));
-                final Answer second = custodians.getLast().post(paths.getLast(), payment);
+                final Future<Response> first = threads.submit(() -> custodians.getFirst().post(paths.getFirst(), payment));
+                final Response second = custodians.getLast().post(paths.getLast(), payment);
 
-                assertEquals(List.of(200, 409), Stream.of(first.get(), second).map(Answer::status).sorted().toList());
+                assertEquals(List.of(200, 409), Stream.of(first.get(), second).map(Response::status).sorted().toList());
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.BinaryClient;
 import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.TestExchange;
@@ -79,9 +79,9 @@ abstract class DefaultSelfTradePreventionCases {
 
     @Test
     void shouldApplyInApiV3AndShowTheModeThatTheOrderGot() {
-        final Answer prevented = compatible("");
+        final Response prevented = compatible("");
         assertEquals("EXPIRED_IN_MATCH EXPIRE_TAKER", prevented.text("status") + " " + prevented.text("selfTradePreventionMode"));
-        final Answer allowed = compatible("&selfTradePreventionMode=NONE");
+        final Response allowed = compatible("&selfTradePreventionMode=NONE");
         assertEquals("FILLED NONE", allowed.text("status") + " " + allowed.text("selfTradePreventionMode"));
     }
 
@@ -113,7 +113,7 @@ abstract class DefaultSelfTradePreventionCases {
             .quantity(1_000);
     }
 
-    private Answer compatible(final String more) {
+    private Response compatible(final String more) {
         final String query = "symbol=SQ&side=BUY&type=MARKET&quantity=1" + more + "&timestamp=" + System.currentTimeMillis();
         final String target = "/api/v3/order?" + query + "&signature=" + RestClient.sign(user.apiSecret(), query);
         return ok(TestExchange.client(gateway.port()).sendWith("POST", target, "", Map.of("X-MBX-APIKEY", user.apiKey())));

@@ -102,7 +102,7 @@ abstract class EventFeedCases {
     void shouldEndAWaitWithTheNextEvent() throws Exception {
         final RestClient seller = exchange.trader("FEA");
         final String target = FEED + "?event_types=order&wait_ms=10000&cursor=" + now();
-        final CompletableFuture<RestClient.Answer> page = CompletableFuture.supplyAsync(() -> viewer.get(target));
+        final CompletableFuture<RestClient.Response> page = CompletableFuture.supplyAsync(() -> viewer.get(target));
         final String orderId = order(seller, "SELL", "1", "900").text("order_id");
 
         assertEquals(orderId, ok(page.get(8, TimeUnit.SECONDS)).json().at("/events/0/order_id").asString());
@@ -111,7 +111,7 @@ abstract class EventFeedCases {
     @Test
     void shouldShowNoSecretFromTheFirstEventOn() throws Exception {
         final String name = "feed" + System.nanoTime();
-        final RestClient.Answer user = ok(TestExchange.client(exchange.port()).post("/api/v1/users",
+        final RestClient.Response user = ok(TestExchange.client(exchange.port()).post("/api/v1/users",
             Map.of("username", name, "password", "a long and unusual password")));
 
         final String all = readAll(viewer, "0.0.0.0.0", 10_000).toString();
@@ -152,11 +152,11 @@ abstract class EventFeedCases {
     }
 
     private String now() {
-        final RestClient.Answer page = ok(viewer.get(FEED + "?cursor=now"));
+        final RestClient.Response page = ok(viewer.get(FEED + "?cursor=now"));
         return page.text("cursor");
     }
 
-    private static RestClient.Answer order(
+    private static RestClient.Response order(
         final RestClient trader, final String side, final String quantity, final String price) {
         return ok(trader.post("/api/v1/order", Map.of("market", "FEA_FEQ", "side", side, "quantity", quantity, "price", price)));
     }

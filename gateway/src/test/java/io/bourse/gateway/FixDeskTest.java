@@ -285,7 +285,7 @@ class FixDeskTest {
             second.await("35=8 150=4 11=C 41=B 44=1.5");
         }
         for (final String id : List.of("A", "B")) {
-            final RestClient.Answer order = ok(user.get("/api/v1/order?client_order_id=" + id));
+            final RestClient.Response order = ok(user.get("/api/v1/order?client_order_id=" + id));
             assertEquals("B CANCELLED", order.text("client_order_id") + " " + order.text("order_status"));
         }
     }

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.BinaryClient;
 import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.TestExchange;
@@ -196,7 +196,7 @@ class FourDoorsTest {
                 "CANCELLED".equals(order.path("order_status").asString("CANCELLED")));
         }
 
-        private static State response(final Answer response) {
+        private static State response(final Response response) {
             assertTrue(response.status() < 500, response::body);
             return response.status() == 200 ? state(response.json()) : null;
         }
@@ -253,7 +253,7 @@ class FourDoorsTest {
         private State send(final String method, final String path, final String parameters, final long name) {
             final String query =
                 "symbol=ALLQUO&newClientOrderId=" + name + "&" + parameters + "&timestamp=" + System.currentTimeMillis();
-            final Answer response = user.send(user.request(method, "/api/v3/" + path + "?" + query + "&signature=" +
+            final Response response = user.send(user.request(method, "/api/v3/" + path + "?" + query + "&signature=" +
                 RestClient.sign(user.apiSecret(), query), "").header("X-MBX-APIKEY", user.apiKey()));
             assertTrue(response.status() < 500, response::body);
             final JsonNode order = response.json().has("amendedOrder") ? response.json().path("amendedOrder") : response.json();

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.AfterAll;
@@ -124,7 +124,8 @@ abstract class FrontEndCases {
         final RestClient browser = TestExchange.client(gateway.port());
         assertTrue(browser.sendWith("OPTIONS", "/api/v1/" + target, "", Map.of("Origin", ORIGIN,
             "Access-Control-Request-Method", method)).ok().header("Access-Control-Allow-Methods").contains(method));
-        final Answer response = browser.sendWith(method, "/api/v1/" + target, body.replace('\'', '"'), Map.of("Origin", ORIGIN));
+        final Response response =
+            browser.sendWith(method, "/api/v1/" + target, body.replace('\'', '"'), Map.of("Origin", ORIGIN));
         assertEquals(ORIGIN, response.ok().header("Access-Control-Allow-Origin"));
         return response.json();
     }

@@ -254,7 +254,7 @@ abstract class FuturesApiCases {
         return send(user, route, fields).ok().json();
     }
 
-    private RestClient.Answer send(final RestClient client, final String route, final String fields) {
+    private RestClient.Response send(final RestClient client, final String route, final String fields) {
         final String query = "symbol=" + base + "Q&" + fields + "&timestamp=" + System.currentTimeMillis();
         final String target = "/fapi/" + route.split(" ")[1] + "?" + query + "&signature=";
         return client.sendWith(route.split(" ")[0], target + RestClient.sign(client.apiSecret(), query), "",

@@ -3,7 +3,7 @@ package io.bourse.gateway;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.BookReader;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;
@@ -71,13 +71,13 @@ class GatewayTest {
         return symbol;
     }
 
-    private static Answer order(
+    private static Response order(
         final RestClient user, final String market, final String side, final String price, final String quantity)
         throws Exception {
         return user.post("/api/v1/order", Map.of("market", market, "side", side, "price", price, "quantity", quantity));
     }
 
-    private static void refused(final int status, final String code, final Answer response) throws Exception {
+    private static void refused(final int status, final String code, final Response response) throws Exception {
         assertEquals(status, response.status(), response.body());
         assertEquals(code, response.text("code"), response.body());
         assertTrue(response.text("reason").endsWith("."), response.body());
@@ -97,13 +97,13 @@ class GatewayTest {
         final String market = market();
         final RestClient seller = anybody.newUser();
         final RestClient buyer = anybody.newUser();
-        final Answer resting = ok(order(seller, market, "SELL", "10.00", "5"));
+        final Response resting = ok(order(seller, market, "SELL", "10.00", "5"));
         assertEquals("Created Order", resting.text("status"));
         assertEquals("NEW", resting.text("order_status"));
         final String makerId = resting.text("order_id");
         assertEquals("0", ok(seller.get("/api/v1/order?order_id=" + makerId)).text("filled_quantity"));
 
-        final Answer taken = ok(buyer.send("POST", "/api/v1/order", "{\"market\":\"" + market +
+        final Response taken = ok(buyer.send("POST", "/api/v1/order", "{\"market\":\"" + market +
             "\",\"side\":\"BUY\",\"price\":10.5,\"quantity\":2,\"client_order_id\":\"mine-1\"}"));
         assertEquals("FILLED", taken.text("order_status"));
         assertEquals("2", taken.text("executed_quantity"));
@@ -117,7 +117,7 @@ class GatewayTest {
         final JsonNode open = ok(seller.get("/api/v1/order?order_id=" + makerId)).json();
         assertEquals("PARTIALLY_FILLED", open.path("order_status").asString());
         assertEquals("2", open.path("filled_quantity").asString());
-        final Answer past = ok(buyer.get("/api/v1/order?order_id=" + taken.text("order_id")));
+        final Response past = ok(buyer.get("/api/v1/order?order_id=" + taken.text("order_id")));
         assertEquals("FILLED", past.text("order_status"));
         assertEquals("10.5", past.text("price"));
         assertEquals(past.body(), ok(buyer.get("/api/v1/order?client_order_id=mine-1")).body());
@@ -212,7 +212,7 @@ class GatewayTest {
         for (int i = 1; i <= 5; i++) {
             ok(order(user, market, "BUY", "1.0" + i, "1"));
         }
-        final Answer response = ok(user.send("DELETE", "/api/v1/orders", "{\"market\":\"" + market + "\"}"));
+        final Response response = ok(user.send("DELETE", "/api/v1/orders", "{\"market\":\"" + market + "\"}"));
         assertEquals("Cancelled All Orders", response.text("status"));
         assertEquals(5, response.json().path("count").asInt());
         assertEquals("1000000/0", balance(user, "QQQ"));
@@ -224,13 +224,13 @@ class GatewayTest {
         final RestClient maker = anybody.newUser();
         final RestClient taker = anybody.newUser();
         ok(order(maker, market, "SELL", "10", "10"));
-        final Answer byAmount = ok(taker.post("/api/v1/order",
+        final Response byAmount = ok(taker.post("/api/v1/order",
             Map.of("market", market, "side", "BUY", "type", "MARKET", "quote_quantity", "20")));
         assertEquals("2", byAmount.text("executed_quantity"));
-        final Answer byQuantity = ok(taker.post("/api/v1/order",
+        final Response byQuantity = ok(taker.post("/api/v1/order",
             Map.of("market", market, "side", "BUY", "type", "MARKET", "quantity", "3")));
         assertEquals("FILLED", byQuantity.text("order_status"));
-        final Answer rest = ok(taker.post("/api/v1/order", Map.of("market", market, "side", "BUY", "price", "10",
+        final Response rest = ok(taker.post("/api/v1/order", Map.of("market", market, "side", "BUY", "price", "10",
             "quantity", "9", "time_in_force", "IOC")));
         assertEquals("5", rest.text("executed_quantity"));
         assertEquals("EXPIRED", rest.text("order_status"));
@@ -264,7 +264,7 @@ class GatewayTest {
                 Map.of("market", market, "side", "BUY", "price", "1", "quantity", "1", "client_order_id", id)));
         }
         assertEquals(before, exchange.operator().get("/api/v1/admin/state").text("state_hash"));
-        final Answer poor = order(user, market, "BUY", "100000", "1000");
+        final Response poor = order(user, market, "BUY", "100000", "1000");
         refused(422, "INSUFFICIENT_BALANCE", poor);
         assertEquals("Failed to Create Order", poor.text("status"));
     }
@@ -286,7 +286,7 @@ class GatewayTest {
         refused(400, "UNKNOWN_ASSET", user.post("/api/v1/user/deposit",
             Map.of("asset", "ZZZ", "quantity", "1", "idempotency_key", "d-3")));
 
-        final Answer withdrawal = ok(user.post("/api/v1/user/withdraw",
+        final Response withdrawal = ok(user.post("/api/v1/user/withdraw",
             Map.of("asset", "AAA", "quantity", "1.5", "idempotency_key", "w-1")));
         assertEquals("10000/1.5", balance(user, "AAA"));
         final String path = "/api/v1/admin/withdrawals/" + withdrawal.text("withdrawal_id");
@@ -334,7 +334,7 @@ class GatewayTest {
         requests.add(signed(user, target, nowMs, target + "\n{}"));
         final Set<String> bodies = new HashSet<>();
         for (final HttpRequest.Builder request : requests) {
-            final Answer response = anybody.send(request);
+            final Response response = anybody.send(request);
             assertEquals(401, response.status(), response.body());
             bodies.add(response.body());
         }
@@ -352,13 +352,13 @@ class GatewayTest {
     void shouldLogInWithPasswordAndRevokeKeys() throws Exception {
         final String name = "user" + System.nanoTime();
         final Map<String, String> credentials = Map.of("username", name, "password", "correct horse");
-        final Answer created = ok(anybody.post("/api/v1/users", credentials));
+        final Response created = ok(anybody.post("/api/v1/users", credentials));
         refused(409, "USERNAME_TAKEN", anybody.post("/api/v1/users", credentials));
         refused(400, "BAD_PASSWORD", anybody.post("/api/v1/users", Map.of("username", "abc", "password", "short")));
         refused(401, "NOT_AUTHENTICATED", anybody.post("/api/v1/session", Map.of("username", name, "password", "wrong")));
         refused(403, "FRESH_LOGIN_NEEDED", anybody.newUser().post("/api/v1/keys", Map.of()));
         final RestClient session = anybody.withToken(ok(anybody.post("/api/v1/session", credentials)).text("token"));
-        final Answer key = ok(session.post("/api/v1/keys", Map.of()));
+        final Response key = ok(session.post("/api/v1/keys", Map.of()));
         final RestClient signing = anybody.signedBy(key.text("api_key"), key.text("api_secret"));
         ok(signing.get("/api/v1/orders"));
         refused(404, "UNKNOWN_KEY", session.delete("/api/v1/keys/" + anybody.newUser().apiKey()));
@@ -372,12 +372,12 @@ class GatewayTest {
     @Test
     void shouldServeTheOriginalsFrontEndWithoutSignatures() throws Exception {
         final String market = market();
-        final Answer user = ok(anybody.post("/api/v1/users", Map.of()));
+        final Response user = ok(anybody.post("/api/v1/users", Map.of()));
         assertEquals("Created User", user.text("status"));
         final String body = "{\"market\":\"" + market + "\",\"side\":\"BUY\",\"quantity\":0.5,\"price\":12.34,\"user_id\":\"" +
             user.text("user_id") + "\"}";
         ok(anybody.send(anybody.request("POST", "/api/v1/order", body).header("Origin", "http://localhost:5173")));
-        final Answer foreign =
+        final Response foreign =
             anybody.send(anybody.request("POST", "/api/v1/order", body).header("Origin", "https://evil.example"));
         refused(403, "FOREIGN_ORIGIN", foreign);
         assertEquals(1, ok(anybody.get("/api/v1/orders?user_id=" + user.text("user_id"))).json().size());
@@ -454,7 +454,7 @@ class GatewayTest {
         assertEquals("[[\"3\",\"1\"]][[\"14\",\"2\"]]", page.path("bids").toString() + page.path("asks"));
         assertEquals(0, ok(anybody.get(depth + "&bids_below=2")).json().path("bids").size());
         refused(400, "INVALID_PRICE", anybody.get(depth + "&bids_below=2.001"));
-        final Answer ticker = ok(anybody.get("/api/v1/tickers?symbol=" + market));
+        final Response ticker = ok(anybody.get("/api/v1/tickers?symbol=" + market));
         assertEquals(List.of("4", "1", "12", "2"),
             Stream.of("bidPrice", "bidQuantity", "askPrice", "askQuantity").map(ticker::text).toList());
     }
@@ -526,9 +526,9 @@ class GatewayTest {
             final RestClient same = client.signedBy(user.apiKey(), user.apiSecret());
             // Each request waits seconds for a leader, so they wait together.
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                final Future<Answer> command = threads.submit(() -> order(same, market, "BUY", "1", "1"));
-                final Future<Answer> query = threads.submit(() -> same.get("/api/v1/user/balances"));
-                final Answer health = client.get("/api/v1/health");
+                final Future<Response> command = threads.submit(() -> order(same, market, "BUY", "1", "1"));
+                final Future<Response> query = threads.submit(() -> same.get("/api/v1/user/balances"));
+                final Response health = client.get("/api/v1/health");
                 assertEquals(503, health.status());
                 assertEquals("no leader", health.text("cluster"));
                 refused(503, "NO_LEADER", command.get());

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.gateway.testing.BinaryClient;
@@ -99,7 +99,7 @@ class LateRequestsTest {
         final String body = fields.replace("ORDER", ORDER).replace("SIDE", "'side':'BUY','price':'9','quantity':'1'")
             .replace("OTHER", exchange.trader().userId());
 
-        final Answer response = send(method, path, body + ",'deadline':" + (System.currentTimeMillis() - 1));
+        final Response response = send(method, path, body + ",'deadline':" + (System.currentTimeMillis() - 1));
 
         assertEquals(List.of("DEADLINE_EXCEEDED"), response.json().findValuesAsString("code").stream().distinct().toList());
         assertEquals(before, ordersAndBalances());
@@ -192,15 +192,15 @@ class LateRequestsTest {
     /** The gateway still takes the member for its leader, sends the commands into the void, and sends them again later. */
     @Test
     void shouldNeverExecuteARequestAfterItsOutcomeWasCalledUnknown() throws Exception {
-        final Answer order;
-        final Answer form;
+        final Response order;
+        final Response form;
         final long formTimestampMs;
         exchange.stopMember();
         try {
             formTimestampMs = System.currentTimeMillis();
-            final CompletableFuture<Answer> compatible = inBackground(
+            final CompletableFuture<Response> compatible = inBackground(
                 () -> signedForm("POST", FORM + "&newClientOrderId=form&recvWindow=2000&timestamp=" + formTimestampMs));
-            final CompletableFuture<Answer> cancel = inBackground(() -> send("DELETE", "order", "'client_order_id':'1'"));
+            final CompletableFuture<Response> cancel = inBackground(() -> send("DELETE", "order", "'client_order_id':'1'"));
             order = send("POST", "order", ORDER + ",'client_order_id':'lost'");
             form = compatible.join();
             assertEquals("OUTCOME_UNKNOWN", cancel.join().text("code"));
@@ -215,14 +215,14 @@ class LateRequestsTest {
         assertEquals(0, ok(user.get("/api/v1/orders")).json().size(), "only the cancel is executed");
         final RestClient elsewhere = user.at("http://localhost:" + exchange.port());
         TestExchange.await(() -> elsewhere.get("/api/v1/order?client_order_id=lost").status() != 503);
-        final Answer lookup = elsewhere.get("/api/v1/order?client_order_id=lost").refused(404);
+        final Response lookup = elsewhere.get("/api/v1/order?client_order_id=lost").refused(404);
         assertTrue(lookup.json().path("as_of").asLong() > order.json().required("deadline").asLong(), lookup.body());
-        final Answer formLookup = signedForm("GET", "symbol=DQ&origClientOrderId=form&timestamp=" + System.currentTimeMillis());
+        final Response formLookup = signedForm("GET", "symbol=DQ&origClientOrderId=form&timestamp=" + System.currentTimeMillis());
         assertEquals("-2013", formLookup.text("code"));
         assertTrue(Long.parseLong(formLookup.header("X-As-Of")) > formTimestampMs + 2_000);
     }
 
-    private static CompletableFuture<Answer> inBackground(final Supplier<Answer> request) {
+    private static CompletableFuture<Response> inBackground(final Supplier<Response> request) {
         return CompletableFuture.supplyAsync(request, Thread::startVirtualThread);
     }
 
@@ -230,11 +230,11 @@ class LateRequestsTest {
         return List.of(ok(user.get("/api/v1/orders")).json(), ok(user.get("/api/v1/user/balances")).json());
     }
 
-    private Answer send(final String method, final String path, final String fields) {
+    private Response send(final String method, final String path, final String fields) {
         return user.send(method, "/api/v1/" + path, ("{" + fields + "}").replace('\'', '"'));
     }
 
-    private Answer signedForm(final String method, final String query) {
+    private Response signedForm(final String method, final String query) {
         final String target = "/api/v3/order?" + query + "&signature=" + RestClient.sign(user.apiSecret(), query);
         return RestClient.anonymous(url).sendWith(method, target, "", Map.of("X-MBX-APIKEY", user.apiKey()));
     }

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,7 +79,7 @@ class ListingTest {
     @Test
     void shouldMoveOnlyWhatTheBankCanMove() {
         final Map<String, String> logIn = Map.of("username", "saver", "password", "correct horse");
-        final Answer user = ok(anybody.post("/api/v1/users", logIn));
+        final Response user = ok(anybody.post("/api/v1/users", logIn));
         final RestClient session = anybody.withToken(ok(anybody.post("/api/v1/session", logIn)).text("token"));
         final String deposit = "/api/v1/admin/users/" + user.text("user_id") + "/deposit?asset=EUR&reference=a&quantity=";
         final String withdraw = "/api/v1/user/withdraw?asset=EUR&idempotency_key=a&address_id=" +
@@ -97,7 +97,7 @@ class ListingTest {
 
     @Test
     void shouldNameTheHoldingsOfAnAssetInCoins() {
-        final Answer wei = ok(operator.post(ASSETS, Map.of("symbol", "WEI", "decimals", 18)));
+        final Response wei = ok(operator.post(ASSETS, Map.of("symbol", "WEI", "decimals", 18)));
 
         assertEquals("0.072057594037927935", wei.text("max_user_holding"));
         assertEquals("4.611686018427387903", wei.text("max_exchange_holding"));
@@ -154,7 +154,7 @@ class ListingTest {
         assertEquals("LIMIT_REACHED", user.post("/api/v1/sub-accounts", Map.of("name", "second")).text("code"));
     }
 
-    private static Answer deposit(final RestClient user, final String asset, final String quantity) {
+    private static Response deposit(final RestClient user, final String asset, final String quantity) {
         return operator.post("/api/v1/admin/users/" + user.userId() + "/deposit",
             Map.of("asset", asset, "quantity", quantity, "reference", UUID.randomUUID().toString()));
     }
@@ -168,7 +168,7 @@ class ListingTest {
         return BigDecimal.ZERO;
     }
 
-    private static void assertRefused(final String code, final String partOfReason, final Answer response) {
+    private static void assertRefused(final String code, final String partOfReason, final Response response) {
         assertEquals(code, response.text("code"), response::toString);
         assertTrue(response.text("reason").contains(partOfReason), response::toString);
     }

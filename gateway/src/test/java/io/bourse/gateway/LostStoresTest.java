@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +37,7 @@ class LostStoresTest {
     private record Customer(RestClient key, RestClient session, String addressId) {
         static Customer signUp(final String name) {
             final Map<String, String> logIn = Map.of("username", name, "password", PASSWORD);
-            final Answer user = ok(anybody.post("/api/v1/users", logIn));
+            final Response user = ok(anybody.post("/api/v1/users", logIn));
             final RestClient session = anybody.withToken(ok(anybody.post("/api/v1/session", logIn)).text("token"));
             ok(operator.post("/api/v1/admin/users/" + user.text("user_id") + "/deposit",
                 Map.of("asset", "COIN", "quantity", "1000", "reference", "payment " + user.text("user_id"))));
@@ -46,7 +46,7 @@ class LostStoresTest {
                     Map.of("asset", "COIN", "address", "chain", "name", name))).text("address_id"));
         }
 
-        Answer withdraw(final String quantity) {
+        Response withdraw(final String quantity) {
             return key.post("/api/v1/user/withdraw",
                 Map.of("asset", "COIN", "quantity", quantity, "idempotency_key", quantity, "address_id", addressId));
         }

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.BinaryClient;
 import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.TestExchange;
@@ -74,8 +74,8 @@ abstract class MarketRulesCases {
             socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"market." + market + "\"],\"id\":1}");
             socket.awaitReply();
             ok(operate("state", "state=AUCTION"));
-            final Answer buy = ok(order(user, "side=BUY price=102 quantity=2"));
-            final Answer sell = ok(order(other, "side=SELL price=100 quantity=3"));
+            final Response buy = ok(order(user, "side=BUY price=102 quantity=2"));
+            final Response sell = ok(order(other, "side=SELL price=100 quantity=3"));
             refused(409, "NOT_ALLOWED_IN_AUCTION", order(user, "side=BUY price=102 quantity=1 time_in_force=IOC"));
             final String indication = "state=AUCTION auction_price=100 auction_quantity=2 auction_surplus=-1";
             await(() -> has(indication, socket.awaitStream("market." + market)));
@@ -90,8 +90,8 @@ abstract class MarketRulesCases {
 
     @Test
     void shouldAnnounceAChangeApplyItAndDelist() throws Exception {
-        final Answer offStep = ok(order(user, "side=BUY price=99.99 quantity=1"));
-        final Answer onStep = ok(order(user, "side=BUY price=99.95 quantity=1"));
+        final Response offStep = ok(order(user, "side=BUY price=99.99 quantity=1"));
+        final Response onStep = ok(order(user, "side=BUY price=99.95 quantity=1"));
         refused(400, "INVALID_DEFINITION", operate("rules", "tick_size=0.005"));
         refused(400, "OUT_OF_RANGE", operate("rules", "tick_size=0.05 effective_time=" + Long.MAX_VALUE));
         ok(operate("rules", "tick_size=0.1 effective_time=" + (System.currentTimeMillis() + 3_600_000)));
@@ -132,7 +132,7 @@ abstract class MarketRulesCases {
 
         ok(operate("rules", "max_price=20000000 max_quantity=1000"));
         await(() -> has("max_price=20000000 max_quantity=1000", listed()));
-        final Answer high = ok(order(user, "side=SELL price=15000000 quantity=1"));
+        final Response high = ok(order(user, "side=SELL price=15000000 quantity=1"));
 
         ok(operate("reference-price", "price=200"));
         assertRefusedRules("max_price=199.99", "max_price must be at least 200,");
@@ -141,13 +141,13 @@ abstract class MarketRulesCases {
         assertFields("close_reason=INSTRUMENT_CHANGED", show(user, high));
         refused(400, "PRICE_ABOVE_MAXIMUM", order(user, "side=SELL price=1000.01 quantity=1"));
 
-        final Answer defined = post(exchange.operator(), "admin/markets",
+        final Response defined = post(exchange.operator(), "admin/markets",
             "symbol=X_QQQ base=AAA quote=QQQ tick_size=0.01 step_size=0.001 max_price=100 reference_price=101");
         assertTrue(defined.body().contains("reference_price must be 0 to max_price, 100."), defined.body());
     }
 
     private void assertRefusedRules(final String rules, final String sentence) throws Exception {
-        final Answer response = operate("rules", rules);
+        final Response response = operate("rules", rules);
         refused(400, "INVALID_DEFINITION", response);
         assertTrue(response.body().contains(sentence), response.body());
     }
@@ -239,7 +239,7 @@ abstract class MarketRulesCases {
         refused(404, "UNKNOWN_SUB_ACCOUNT", other.get("/api/v1/user/balances?sub_account=bot"));
         refused(403, "NOT_AUTHORISED", post(master, "sub-accounts", "name=deeper sub_account=bot"));
 
-        final Answer key = ok(post(master, "keys", "sub_account=bot"));
+        final Response key = ok(post(master, "keys", "sub_account=bot"));
         final RestClient bot = anybody.signedBy(key.text("api_key"), key.text("api_secret"));
         refused(422, "INSUFFICIENT_BALANCE", order(bot, "side=BUY price=10 quantity=1"));
         ok(post(master, "user/transfer", "asset=QQQ quantity=30 idempotency_key=in to_user_id=" + subId));
@@ -303,19 +303,19 @@ abstract class MarketRulesCases {
         }
     }
 
-    private Answer order(final RestClient owner, final String terms) throws Exception {
+    private Response order(final RestClient owner, final String terms) throws Exception {
         return post(owner, "order", "market=" + market + " " + terms);
     }
 
-    private Answer quote(final String sides) throws Exception {
+    private Response quote(final String sides) throws Exception {
         return user.post("/api/v1/quotes", Map.of("quotes", List.of(fields("market=" + market + " " + sides))));
     }
 
-    private Answer operate(final String route, final String pairs) throws Exception {
+    private Response operate(final String route, final String pairs) throws Exception {
         return post(exchange.operator(), "admin/markets/" + market + "/" + route, pairs);
     }
 
-    private Answer compatible(final String route, final String terms) throws Exception {
+    private Response compatible(final String route, final String terms) throws Exception {
         final String query = "symbol=" + market + "&type=LIMIT&" + terms + "&timestamp=" + System.currentTimeMillis();
         final String target = "/api/v3/" + route + "?" + query + "&signature=" + RestClient.sign(user.apiSecret(), query);
         return user.send(user.request("POST", target, "").header("X-MBX-APIKEY", user.apiKey()));
@@ -326,11 +326,11 @@ abstract class MarketRulesCases {
             .filter(each -> market.equals(each.path("symbol").asString())).findFirst().orElse(MissingNode.getInstance());
     }
 
-    private static JsonNode show(final RestClient owner, final Answer entered) throws Exception {
+    private static JsonNode show(final RestClient owner, final Response entered) throws Exception {
         return ok(owner.get("/api/v1/order?order_id=" + entered.text("order_id"))).json();
     }
 
-    private static Answer post(final RestClient client, final String route, final String pairs) throws Exception {
+    private static Response post(final RestClient client, final String route, final String pairs) throws Exception {
         return client.post("/api/v1/" + route, fields(pairs));
     }
 
@@ -352,7 +352,7 @@ abstract class MarketRulesCases {
         fields(pairs).forEach((name, value) -> assertEquals(value, json.path(name).asString(), name + " of " + json));
     }
 
-    private static void refused(final int status, final String code, final Answer response) throws Exception {
+    private static void refused(final int status, final String code, final Response response) throws Exception {
         assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

@@ -73,9 +73,9 @@ class NetworksTest {
             final Map<String, String> logIn = Map.of("username", "owner", "password", "correct horse");
             final String userId = anybody.post("/api/v1/users", logIn).ok().text("user_id");
             final RestClient user = anybody.withToken(anybody.post("/api/v1/session", logIn).ok().text("token"));
-            final Function<String, RestClient.Answer> save =
+            final Function<String, RestClient.Response> save =
                 address -> user.post("/api/v1/user/addresses", Map.of("asset", "LTC", "address", address));
-            final BiFunction<String, String, RestClient.Answer> withdraw =
+            final BiFunction<String, String, RestClient.Response> withdraw =
                 (addressId, quantity) -> user.post("/api/v1/user/withdraw",
                 Map.of("asset", "LTC", "address_id", addressId, "quantity", quantity, "idempotency_key", addressId + quantity));
             operator.post("/api/v1/admin/users/" + userId + "/deposit", Map.of("asset", "LTC", "quantity", "200", "reference",
@@ -119,7 +119,7 @@ class NetworksTest {
             .refused(400);
         final String addressId = user.post("/api/v1/user/addresses",
             Map.of("asset", "XRP", "address", "r2", "network", "TAGGED", "memo", "7")).ok().text("address_id");
-        final Function<String, RestClient.Answer> ask = quantity -> user.post("/api/v1/user/withdraw",
+        final Function<String, RestClient.Response> ask = quantity -> user.post("/api/v1/user/withdraw",
             Map.of("asset", "XRP", "address_id", addressId, "quantity", quantity, "idempotency_key", quantity));
         ask.apply("2.25").refused(400);
         final String path = "/api/v1/admin/withdrawals/" + ask.apply("4").ok().text("withdrawal_id");

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,12 +54,12 @@ abstract class OrderRulesCases {
         return fields;
     }
 
-    private static Answer order(final RestClient user, final String market, final String side, final Object... more)
+    private static Response order(final RestClient user, final String market, final String side, final Object... more)
         throws Exception {
         return user.post("/api/v1/order", fields(fields("market", market, "side", side), more));
     }
 
-    private static void refused(final int status, final String code, final Answer response) throws Exception {
+    private static void refused(final int status, final String code, final Response response) throws Exception {
         assertEquals(status, response.status(), response.body());
         assertEquals(code, response.text("code"), response.body());
         assertTrue(response.text("reason").endsWith("."), response.body());
@@ -187,7 +187,7 @@ abstract class OrderRulesCases {
         final RestClient seller = anybody.newUser();
         final RestClient buyer = anybody.newUser();
         tradeAt(market, "100");
-        final Answer parked = ok(order(owner, market, "BUY", "type", "STOP_LOSS_LIMIT", "stop_price", "110", "price", "120",
+        final Response parked = ok(order(owner, market, "BUY", "type", "STOP_LOSS_LIMIT", "stop_price", "110", "price", "120",
             "quantity", "1"));
         assertEquals("NEW", parked.text("order_status"));
         assertEquals("STOP_LOSS_LIMIT", parked.text("order_type"));
@@ -231,7 +231,7 @@ abstract class OrderRulesCases {
         assertFalse(shown.has("stop_price"), shown.toString());
         TestExchange.await(() -> "2".equals(ok(anybody.get("/api/v1/depth?symbol=" + market)).json().path("asks").path(0)
             .path(1).asString()));
-        final Answer taken = ok(order(anybody.newUser(), market, "BUY", "price", "105", "quantity", "3"));
+        final Response taken = ok(order(anybody.newUser(), market, "BUY", "price", "105", "quantity", "3"));
         assertEquals("FILLED", taken.text("order_status"));
         TestExchange.await(() -> "1".equals(ok(anybody.get("/api/v1/depth?symbol=" + market)).json().path("asks").path(0)
             .path(1).asString()));
@@ -247,7 +247,7 @@ abstract class OrderRulesCases {
         final RestClient maker = anybody.newUser();
         final RestClient taker = anybody.newUser();
         ok(order(maker, market, "SELL", "price", "10", "quantity", "1"));
-        final Answer killed =
+        final Response killed =
             ok(order(taker, market, "BUY", "price", "10", "quantity", "2", "time_in_force", "FOK", "client_order_id", "fok"));
         assertEquals("EXPIRED", killed.text("order_status"));
         assertEquals("FILL_OR_KILL", show(taker, killed.text("order_id")).path("close_reason").asString());
@@ -276,7 +276,7 @@ abstract class OrderRulesCases {
         final String market = market();
         final RestClient user = anybody.newUser();
         final String maker = ok(order(user, market, "SELL", "price", "10", "quantity", "3")).text("order_id");
-        final Answer taker =
+        final Response taker =
             ok(order(user, market, "BUY", "price", "10", "quantity", "2", "stp_mode", "EXPIRE_TAKER"));
         assertEquals("EXPIRED_IN_MATCH", taker.text("order_status"));
         final JsonNode past = show(user, taker.text("order_id"));
@@ -293,7 +293,7 @@ abstract class OrderRulesCases {
         final RestClient user = anybody.newUser();
         ok(order(user, market, "BUY", "price", "10", "quantity", "3", "client_order_id", "a-1"));
         ok(order(anybody.newUser(), market, "SELL", "price", "10", "quantity", "2"));
-        final Answer amended = ok(user.send("PUT", "/api/v1/order", "{\"client_order_id\":\"a-1\",\"quantity\":\"1\"}"));
+        final Response amended = ok(user.send("PUT", "/api/v1/order", "{\"client_order_id\":\"a-1\",\"quantity\":\"1\"}"));
         assertEquals("CANCELLED", amended.text("order_status"));
         assertEquals("3", amended.text("quantity"));
     }
@@ -304,7 +304,7 @@ abstract class OrderRulesCases {
         final RestClient user = anybody.newUser();
         final String id = ok(order(user, market, "BUY", "price", "10", "quantity", "3", "client_order_id", "a-1"))
             .text("order_id");
-        final Answer amended = ok(user.send("PUT", "/api/v1/order", "{\"client_order_id\":\"a-1\",\"quantity\":\"2\"}"));
+        final Response amended = ok(user.send("PUT", "/api/v1/order", "{\"client_order_id\":\"a-1\",\"quantity\":\"2\"}"));
         assertEquals("Amended Order", amended.text("status"));
         assertEquals(id, amended.text("order_id"));
         assertEquals("10", amended.text("price"));
@@ -316,7 +316,7 @@ abstract class OrderRulesCases {
             anybody.newUser().send("PUT", "/api/v1/order", "{\"order_id\":\"" + id + "\",\"price\":\"9\"}"));
 
         final Map<String, Object> replace = fields("order_id", id, "price", "11", "quantity", "1", "new_client_order_id", "a-2");
-        final Answer replaced = ok(user.post("/api/v1/order/replace", replace));
+        final Response replaced = ok(user.post("/api/v1/order/replace", replace));
         assertEquals("Replaced Order", replaced.text("status"));
         assertEquals(id, replaced.text("replaced_order_id"));
         assertEquals("REPLACED", show(user, id).path("close_reason").asString());
@@ -325,7 +325,7 @@ abstract class OrderRulesCases {
             fields("client_order_id", "a-2", "price", "100000", "quantity", "1000", "new_client_order_id", "a-3");
         refused(422, "INSUFFICIENT_BALANCE", user.post("/api/v1/order/replace", poor));
         assertEquals("NEW", ok(user.get("/api/v1/order?client_order_id=a-2")).text("order_status"));
-        final Answer regardless = user.post("/api/v1/order/replace", fields(poor, "mode", "CANCEL_REGARDLESS"));
+        final Response regardless = user.post("/api/v1/order/replace", fields(poor, "mode", "CANCEL_REGARDLESS"));
         refused(422, "INSUFFICIENT_BALANCE", regardless);
         assertTrue(regardless.text("reason").contains("original order is cancelled"), regardless.body());
         assertEquals("CANCELLED", ok(user.get("/api/v1/order?client_order_id=a-2")).text("order_status"));
@@ -379,11 +379,11 @@ abstract class OrderRulesCases {
     @Test
     void shouldTransferBetweenUsersOnce() throws Exception {
         final RestClient payer = anybody.newUser();
-        final Answer created = ok(anybody.post("/api/v1/users", Map.of()));
+        final Response created = ok(anybody.post("/api/v1/users", Map.of()));
         final RestClient payee = anybody.signedBy(created.text("api_key"), created.text("api_secret"));
         final Map<String, Object> transfer =
             fields("to_user_id", created.text("user_id"), "asset", "RRR", "quantity", "2.5", "idempotency_key", "t-1");
-        final Answer done = ok(payer.post("/api/v1/user/transfer", transfer));
+        final Response done = ok(payer.post("/api/v1/user/transfer", transfer));
         assertEquals("Transferred", done.text("status"));
         assertEquals("9997.5", done.text("available"));
         assertEquals(done.body(), ok(payer.post("/api/v1/user/transfer", transfer)).body());
@@ -403,7 +403,7 @@ abstract class OrderRulesCases {
         final String market = market();
         final RestClient user = anybody.newUser();
         final String id = ok(order(user, market, "BUY", "price", "1", "quantity", "1")).text("order_id");
-        final Answer started = ok(user.post("/api/v1/user/countdown", Map.of("timeout_ms", 1_000)));
+        final Response started = ok(user.post("/api/v1/user/countdown", Map.of("timeout_ms", 1_000)));
         assertEquals("Started Countdown", started.text("status"));
         assertTrue(started.json().path("cancel_time").asLong() > 0);
         TestExchange.await(() -> "DEAD_MAN_TIMER".equals(show(user, id).path("close_reason").asString()));
@@ -416,13 +416,13 @@ abstract class OrderRulesCases {
     @Test
     void shouldLetOperatorsBlockUsersAndSetTiersAndLimits() throws Exception {
         final String market = market("taker_fee_ppm", 1_000, "price_band_bps", 1_000, "reference_price", "100");
-        final Answer created = ok(anybody.post("/api/v1/users", Map.of()));
+        final Response created = ok(anybody.post("/api/v1/users", Map.of()));
         final RestClient user = anybody.signedBy(created.text("api_key"), created.text("api_secret"));
         final String path = "/api/v1/admin/users/" + created.text("user_id");
         refused(422, "PRICE_OUTSIDE_BAND", order(user, market, "BUY", "price", "89", "quantity", "1"));
         ok(order(user, market, "BUY", "price", "95", "quantity", "1"));
         refused(403, "OPERATOR_ONLY", user.post(path + "/block", Map.of("blocked", false)));
-        final Answer blocked = ok(exchange.operator().post(path + "/block", Map.of("blocked", true)));
+        final Response blocked = ok(exchange.operator().post(path + "/block", Map.of("blocked", true)));
         assertEquals(1, blocked.json().path("cancelled_orders").asInt());
         refused(403, "ACCOUNT_BLOCKED", order(user, market, "BUY", "price", "95", "quantity", "1"));
         ok(exchange.operator().post(path + "/block", Map.of("blocked", false)));
@@ -457,7 +457,7 @@ abstract class OrderRulesCases {
     void shouldReportAmendsTriggersPreventionAndTransfersOnThePrivateStream() throws Exception {
         final String market = market();
         final RestClient user = anybody.newUser();
-        final Answer other = ok(anybody.post("/api/v1/users", Map.of()));
+        final Response other = ok(anybody.post("/api/v1/users", Map.of()));
         try (WebSocketClient socket = new WebSocketClient(exchange.port())) {
             final String timestamp = Long.toString(System.currentTimeMillis());
             socket.send("{\"method\":\"AUTH\",\"params\":{\"api_key\":\"" + user.apiKey() + "\",\"timestamp\":" + timestamp +

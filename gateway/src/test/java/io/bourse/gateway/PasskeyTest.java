@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.business.users.SecondFactors;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.testing.SoftwarePasskey;
@@ -61,7 +61,7 @@ class PasskeyTest {
         }
     }
 
-    private static void refused(final int status, final String code, final Answer response) throws Exception {
+    private static void refused(final int status, final String code, final Response response) throws Exception {
         assertEquals(status, response.status(), response.body());
         assertEquals(code, response.text("code"), response.body());
     }
@@ -90,7 +90,7 @@ class PasskeyTest {
         return new Person(name, userId, session, passkey);
     }
 
-    private static Answer add(final RestClient session, final SoftwarePasskey passkey) throws Exception {
+    private static Response add(final RestClient session, final SoftwarePasskey passkey) throws Exception {
         return session.post(PASSKEYS, passkey.create(newPasskey(session)));
     }
 
@@ -106,7 +106,7 @@ class PasskeyTest {
     void shouldLogInWithAPasskeyAlone() throws Exception {
         final Person person = person();
         assertEquals(1, newPasskey(person.session).path("excludeCredentials").size());
-        final Answer opened = ok(anybody.post(SESSION, person.passkey.use(logIn())));
+        final Response opened = ok(anybody.post(SESSION, person.passkey.use(logIn())));
         assertEquals(person.userId, opened.text("user_id"));
         assertEquals(person.name, opened.text("username"));
         final RestClient session = anybody.withToken(opened.text("token"));
@@ -128,7 +128,7 @@ class PasskeyTest {
     @Test
     void shouldAskForAPasskeyAfterThePassword() throws Exception {
         final Person person = person();
-        final Answer asked = anybody.post(SESSION, person.password());
+        final Response asked = anybody.post(SESSION, person.password());
         refused(401, "PASSKEY_NEEDED", asked);
         assertEquals(1, asked.json().path("passkey_options").path("allowCredentials").size());
         refused(401, "PASSKEY_NEEDED", elsewhere.post(SESSION, person.password()));
@@ -243,7 +243,7 @@ class PasskeyTest {
             final Person victim = person();
             final Map<String, String> response = fraud.getValue().respond(victim);
             final int sessions = ok(victim.session.get("/api/v1/sessions")).json().size();
-            final Answer said = elsewhere.post(SESSION, response);
+            final Response said = elsewhere.post(SESSION, response);
             final String code = fraud.getKey().substring(fraud.getKey().lastIndexOf(' ') + 1);
             assertTrue(said.status() == 401 && code.equals(said.text("code")), fraud.getKey() + ": " + said);
             assertEquals(sessions, ok(victim.session.get("/api/v1/sessions")).json().size(), fraud.getKey());

@@ -94,12 +94,12 @@ final class PayoutsTest {
             UUID.randomUUID()).ok().text("withdrawal_id");
     }
 
-    private static RestClient.Answer agree(final String target) {
+    private static RestClient.Response agree(final String target) {
         assertEquals("APPROVAL_NEEDED", post(first, target).text("code"));
         return post(second, target);
     }
 
-    private static RestClient.Answer post(final RestClient client, final String target) {
+    private static RestClient.Response post(final RestClient client, final String target) {
         return client.post("/api/v1/" + target, Map.of());
     }
 }

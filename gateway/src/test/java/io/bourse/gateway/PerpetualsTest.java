@@ -337,7 +337,7 @@ final class PerpetualsTest {
         ok(order(user, "side=BUY&price=1000&quantity=5"));
         ok(order(user, "side=SELL&price=999&quantity=5&reduce_only=true"));
 
-        final RestClient.Answer response = ok(order(user, "side=BUY&price=999&quantity=1"));
+        final RestClient.Response response = ok(order(user, "side=BUY&price=999&quantity=1"));
 
         assertEquals("EXPIRED_IN_MATCH", response.text("order_status"));
         assertEquals(response.text("order_status"),
@@ -576,7 +576,7 @@ final class PerpetualsTest {
         return exchange.operator().signedBy(key.apiKey(), key.apiSecret());
     }
 
-    private RestClient.Answer admin(final String target) {
+    private RestClient.Response admin(final String target) {
         return post(exchange.operator(), "admin/perpetuals/" + market + "/" + target);
     }
 
@@ -601,16 +601,16 @@ final class PerpetualsTest {
         TestExchange.await(() -> get(exchange.operator(), "perpetuals?symbol=" + market).at("/0/mark_price").asInt() == price);
     }
 
-    private RestClient.Answer report(final RestClient client, final int price) {
+    private RestClient.Response report(final RestClient client, final int price) {
         return post(client, "admin/index?source=1&market=" + market + "&price=" + price + "&timestamp=" +
             (System.currentTimeMillis() - 5));
     }
 
-    private RestClient.Answer order(final RestClient client, final String fields) {
+    private RestClient.Response order(final RestClient client, final String fields) {
         return post(client, "order?market=" + market + "&" + fields);
     }
 
-    private static RestClient.Answer post(final RestClient client, final String target) {
+    private static RestClient.Response post(final RestClient client, final String target) {
         return client.post("/api/v1/" + target, Map.of());
     }
 

@@ -2,7 +2,7 @@ package io.bourse.gateway;
 
 import ch.qos.logback.classic.Level;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.api.rest.KindOfExchange;
 import io.bourse.gateway.business.users.SecondFactors;
 import io.bourse.gateway.business.users.Users;
@@ -66,7 +66,7 @@ class RealExchangeTest {
             final RestClient same = atDemo.signedBy(user.apiKey(), user.apiSecret());
             final Map<String, String> money = Map.of("asset", "BTC", "quantity", "1", "idempotency_key", "k");
 
-            for (final Answer response : List.of(atDemo.post("/api/v1/users", Map.of()),
+            for (final Response response : List.of(atDemo.post("/api/v1/users", Map.of()),
                 same.post("/api/v1/user/deposit", money), same.post("/api/v1/user/withdraw", money))) {
                 assertEquals("503 WRONG_EXCHANGE_KIND", response.status() + " " + response.text("code"), response.body());
             }
@@ -205,7 +205,7 @@ class RealExchangeTest {
             .orElseThrow(() -> new AssertionError(request + " is not in " + all));
     }
 
-    private static void refused(final int status, final String code, final Answer response) {
+    private static void refused(final int status, final String code, final Response response) {
         assertEquals(status + " " + code, response.status() + " " + response.text("code"), response.body());
     }
 }

@@ -53,7 +53,7 @@ class RetentionTest {
                 assertEquals("REPORTS_GONE", socket.awaitReply().at("/error/code").asString());
             }
             assertReportsOrdersWhoseEntryIsGone(exchange, gateway, maker);
-            final RestClient.Answer tooOld = exchange.newViewer().get("/api/v1/admin/events").refused(410);
+            final RestClient.Response tooOld = exchange.newViewer().get("/api/v1/admin/events").refused(410);
             assertEquals("CURSOR_TOO_OLD", tooOld.text("code"));
             assertTrue(tooOld.text("reason").contains("bourse export database"), tooOld::toString);
             exchange.trade("BIN", "QUO", "6");

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
@@ -200,7 +200,7 @@ final class SafeRetryTest {
         final String order = "side=BUY&type=MARKET&quantity=1&newClientOrderId=a";
         final JsonNode response = withoutFills(compatible("order", order));
         assertEquals(response, ok(compatible("order", order)).json());
-        final Answer replaced =
+        final Response replaced =
             compatible("order/cancelReplace", order + "&cancelReplaceMode=ALLOW_FAILURE&cancelOrigClientOrderId=gone");
         assertEquals(response, replaced.json().at("/data/newOrderResponse"));
         assertEquals(-2010, compatible("order", order.replace("quantity=1", "quantity=2")).json().path("code").asInt());
@@ -219,13 +219,13 @@ final class SafeRetryTest {
     }
 
     /** Signs with a timestamp that no other request has, because the exchange accepts a signature once. */
-    private Answer post(final RestClient client, final String path, final String fields) {
+    private Response post(final RestClient client, final String path, final String fields) {
         final String target = "/api/v1/" + path;
         final String body = json(fields);
         return client.sendWith("POST", target, body, client.signatureHeaders("POST", target, body, timestampMs()));
     }
 
-    private Answer compatible(final String path, final String parameters) {
+    private Response compatible(final String path, final String parameters) {
         final String query = "symbol=" + base + "Q&" + parameters + "&timestamp=" + timestampMs();
         return RestClient.anonymous(first).sendWith("POST", "/api/v3/" + path + "?" + query + "&signature=" +
             RestClient.sign(buyer.apiSecret(), query), "", Map.of("X-MBX-APIKEY", buyer.apiKey()));
@@ -243,7 +243,7 @@ final class SafeRetryTest {
         return ok(buyer.get("/api/v1/orders?status=all")).json().size();
     }
 
-    private static JsonNode withoutFills(final Answer response) {
+    private static JsonNode withoutFills(final Response response) {
         final ObjectNode json = ok(response).json().asObject().deepCopy();
         json.putArray("fills");
         return json;

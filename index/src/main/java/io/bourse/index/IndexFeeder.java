@@ -120,17 +120,18 @@ public final class IndexFeeder implements AutoCloseable {
                 return Optional.of("its pointer now leads to another pair; select the pair with a step such as [symbol=BTCUSDC]");
             }
             warnOfJump(source, quotation.price());
-            final RestClient.Answer answer = exchange.post("/api/v1/admin/index", Map.of("market", source.market(), "source",
+            final RestClient.Response response = exchange.post("/api/v1/admin/index", Map.of("market", source.market(), "source",
                 source.source(), "price", quotation.price().round(MathContext.DECIMAL64).toPlainString(), "timestamp",
                 quotation.time().toEpochMilli()));
-            if (answer.isOk()) {
+            if (response.isOk()) {
                 acceptedTimes.put(source, quotation.time());
             }
             // A source may repeat its last price, and a second feeder may have been faster.
-            final boolean isRepeated = ResultCode.INVALID_PRICE_TIME.name().equals(answer.text("code")) &&
+            final boolean isRepeated = ResultCode.INVALID_PRICE_TIME.name().equals(response.text("code")) &&
                 acceptedTimes.getOrDefault(source, Instant.EPOCH).plus(PriceSource.AGE_MAX).isAfter(Instant.now());
-            return answer.isOk() || isRepeated ? Optional.empty() :
-                Optional.of("the exchange rejects its price with the status " + answer.status() + ". " + answer.text("reason"));
+            return response.isOk() || isRepeated ? Optional.empty() :
+                Optional.of("the exchange rejects its price with the status " + response.status() + ". " +
+                    response.text("reason"));
         } catch (final IOException | RuntimeException failure) {
             return problem(failure);
         }

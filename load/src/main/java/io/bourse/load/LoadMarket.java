@@ -76,7 +76,7 @@ public record LoadMarket(ExchangeAddress exchange, Instrument instrument, long m
      */
     private static JsonNode post(final RestClient rest, final String path, final Map<String, String> fields)
         throws InterruptedException {
-        final RestClient.Answer answer = rest.postPatiently(path, fields, RETRIES_MAX);
+        final RestClient.Response answer = rest.postPatiently(path, fields, RETRIES_MAX);
         if (!answer.isOk()) {
             throw new LoadException("the exchange refuses to open accounts: " + answer);
         }

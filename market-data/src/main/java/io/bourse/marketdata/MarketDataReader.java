@@ -85,24 +85,24 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     @Override
     public String depth(final String symbol, final int limit, final long bidsBelow, final long asksAbove) {
         final int count = Math.clamp(limit, 1, DEPTH_LIMIT_MAX);
-        final List<?> answers = read(symbol, batch -> {
+        final List<?> responses = read(symbol, batch -> {
             batch.getBucket(RedisKeys.updateId(symbol), StringCodec.INSTANCE).getAsync();
             batch.getLexSortedSet(RedisKeys.bids(symbol)).rangeHeadReversedAsync(ViewWriter.sortable(bidsBelow), false, 0, count);
             // A level has a blank after its price, which sorts before this.
             batch.getLexSortedSet(RedisKeys.asks(symbol)).rangeTailAsync(ViewWriter.sortable(asksAbove) + "!", false, 0, count);
         });
-        final Instrument instrument = instrument(symbol, answers);
+        final Instrument instrument = instrument(symbol, responses);
         final StringBuilder json = new StringBuilder(256).append("{\"bids\":");
-        appendLevels(json, instrument, texts(answers.get(3)));
-        appendLevels(json.append(",\"asks\":"), instrument, texts(answers.get(4)));
-        final Object updateId = answers.get(2);
+        appendLevels(json, instrument, texts(responses.get(3)));
+        appendLevels(json.append(",\"asks\":"), instrument, texts(responses.get(4)));
+        final Object updateId = responses.get(2);
         return json.append(",\"lastUpdateId\":")
             .append(updateId == null ? 0 : StoredNumbers.parse(updateId.toString(), 1)[0]).append('}').toString();
     }
 
     @Override
     public List<long[]> bestPrices(final List<Instrument> instruments) {
-        final List<?> answers = instruments.isEmpty() ? List.of() : guarded(() -> {
+        final List<?> responses = instruments.isEmpty() ? List.of() : guarded(() -> {
             final RBatch batch = redisson.createBatch(ATOMIC);
             for (final Instrument each : instruments) {
                 batch.getScoredSortedSet(RedisKeys.bids(each.symbol()), StringCodec.INSTANCE).valueRangeReversedAsync(0, 0);
@@ -110,7 +110,7 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
             }
             return batch.execute().getResponses();
         });
-        return answers.stream().map(MarketDataReader::texts)
+        return responses.stream().map(MarketDataReader::texts)
             .map(best -> best.isEmpty() ? new long[2] : StoredNumbers.parse(best.getFirst(), 2)).gather(Gatherers.windowFixed(2))
             .map(sides -> new long[] {sides.getFirst()[0], sides.getFirst()[1], sides.getLast()[0], sides.getLast()[1]}).toList();
     }
@@ -118,7 +118,7 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     /** All books with all levels, read atomically. */
     public StoredBooks books() {
         final List<Instrument> instruments = instruments();
-        final List<?> answers = guarded(() -> {
+        final List<?> responses = guarded(() -> {
             final RBatch batch = redisson.createBatch(ATOMIC);
             batch.getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).getAsync();
             for (final Instrument instrument : instruments) {
@@ -129,17 +129,17 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
             }
             return batch.execute().getResponses();
         });
-        final long eventSequence = eventSequence(answers.getFirst());
+        final long eventSequence = eventSequence(responses.getFirst());
         if (eventSequence == 0) {
             throw gathering();
         }
         final List<StoredBooks.Book> books = new ArrayList<>();
-        int answer = 1;
+        int response = 1;
         for (final Instrument instrument : instruments) {
-            final List<String> trades = texts(answers.get(answer++));
+            final List<String> trades = texts(responses.get(response++));
             books.add(new StoredBooks.Book(instrument.instrumentId(), instrument.symbol(),
                 trades.isEmpty() ? 0 : PublicTrade.parse(trades.getFirst()).tradeId(),
-                levels(answers.get(answer++)), levels(answers.get(answer++))));
+                levels(responses.get(response++)), levels(responses.get(response++))));
         }
         return new StoredBooks(eventSequence, books);
     }
@@ -148,12 +148,12 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     public String trades(final String symbol, final int limit, final long beforeTradeId) {
         final double before = beforeTradeId <= 0 ? Double.POSITIVE_INFINITY : beforeTradeId;
         final int count = Math.clamp(limit, 1, TRADES_LIMIT_MAX);
-        final List<?> answers = read(symbol, batch ->
+        final List<?> responses = read(symbol, batch ->
             batch.getScoredSortedSet(RedisKeys.trades(symbol), StringCodec.INSTANCE)
                 .valueRangeReversedAsync(0, true, before, false, 0, count));
-        final Instrument instrument = instrument(symbol, answers);
+        final Instrument instrument = instrument(symbol, responses);
         final StringBuilder json = new StringBuilder(256).append('[');
-        for (final String text : texts(answers.get(2))) {
+        for (final String text : texts(responses.get(2))) {
             PublicJson.appendTrade(json.append(json.length() == 1 ? "" : ","), instrument, PublicTrade.parse(text));
         }
         return json.append(']').toString();
@@ -161,10 +161,10 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
 
     @Override
     public String ticker(final String symbol) {
-        final List<?> answers = read(symbol, batch ->
+        final List<?> responses = read(symbol, batch ->
             batch.getMap(RedisKeys.TICKERS, StringCodec.INSTANCE).getAsync(symbol));
-        final Instrument instrument = instrument(symbol, answers);
-        final Object ticker = answers.get(2);
+        final Instrument instrument = instrument(symbol, responses);
+        final Object ticker = responses.get(2);
         return ticker == null ? emptyTicker(instrument) : PublicJson.object(ticker.toString()).toString();
     }
 
@@ -199,7 +199,7 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     }
 
     /** For commands: on a busy machine the first handshake of TLS takes longer than one attempt may. */
-    public void awaitAnswer() {
+    public void awaitResponse() {
         for (int attempt = 1; ; attempt++) {
             try {
                 guarded(() -> redisson.getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).isExists());
@@ -257,13 +257,13 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
         });
     }
 
-    private Instrument instrument(final String symbol, final List<?> answers) {
-        requireFresh(eventSequence(answers.get(0)));
-        if (answers.get(1) == null) {
+    private Instrument instrument(final String symbol, final List<?> responses) {
+        requireFresh(eventSequence(responses.get(0)));
+        if (responses.get(1) == null) {
             definitions.remove(symbol);
             throw unknownSymbol(symbol);
         }
-        final String json = answers.get(1).toString();
+        final String json = responses.get(1).toString();
         final Definition known = definitions.get(symbol);
         if (known != null && known.json.equals(json)) {
             return known.instrument;
@@ -302,13 +302,13 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
         return PublicJson.ticker(instrument.symbol(), Ticker.members(new PublicMarket(instrument), 0));
     }
 
-    private static List<String> texts(final Object answer) {
-        return answer instanceof Collection<?> members ? members.stream().map(String::valueOf).toList() : List.of();
+    private static List<String> texts(final Object response) {
+        return response instanceof Collection<?> members ? members.stream().map(String::valueOf).toList() : List.of();
     }
 
-    private static Map<Long, Long> levels(final Object answer) {
+    private static Map<Long, Long> levels(final Object response) {
         final Map<Long, Long> levels = new HashMap<>();
-        for (final String level : texts(answer)) {
+        for (final String level : texts(response)) {
             final long[] numbers = StoredNumbers.parse(level, 2);
             levels.put(numbers[0], numbers[1]);
         }

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class RebuildRequest {
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     /** Without a heartbeat for this long, no process is running; see {@link MarketDataAgent#CHECK_INTERVAL_NS}. */
-    private static final long ANSWER_NS_MAX = 3 * MarketDataAgent.CHECK_INTERVAL_NS;
+    private static final long RESPONSE_NS_MAX = 3 * MarketDataAgent.CHECK_INTERVAL_NS;
 
     private RebuildRequest() {
     }
@@ -38,7 +38,7 @@ public final class RebuildRequest {
                     throw new MarketDataException("not done after " + TimeUnit.NANOSECONDS.toSeconds(timeoutNs) +
                         " s; the rebuild continues, see the log of market-data");
                 }
-                if (waitedNs > ANSWER_NS_MAX && store.beats() == beats && store.checkpointText().equals(request)) {
+                if (waitedNs > RESPONSE_NS_MAX && store.beats() == beats && store.checkpointText().equals(request)) {
                     throw new MarketDataException("no market-data process writes to this Redis; it will do so when it starts");
                 }
                 LockSupport.parkNanos(LOOK_INTERVAL_NS);

@@ -25,7 +25,7 @@ public record ClusterEndpoints(List<String> hosts, int portBase) {
     private static final int CATCHUP = 4;
     private static final int ARCHIVE = 5;
     private static final int CONTROL = 6;
-    private static final int FIRST_ANSWER = 10;
+    private static final int FIRST_RESPONSE = 10;
 
     /**
      * @throws IllegalArgumentException if there is no host, or more than {@link #MAX_MEMBERS}, or a port falls outside
@@ -92,8 +92,8 @@ public record ClusterEndpoints(List<String> hosts, int portBase) {
     }
 
     /** The UDP ports from which processes on any host send, and at which they receive answers. */
-    public List<Integer> answerPorts() {
-        return IntStream.range(0, PORTS_PER_MEMBER * hosts.size()).filter(offset -> offset % PORTS_PER_MEMBER >= FIRST_ANSWER)
+    public List<Integer> responsePorts() {
+        return IntStream.range(0, PORTS_PER_MEMBER * hosts.size()).filter(offset -> offset % PORTS_PER_MEMBER >= FIRST_RESPONSE)
             .mapToObj(offset -> portBase + offset).toList();
     }
 

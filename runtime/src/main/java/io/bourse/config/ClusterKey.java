@@ -59,20 +59,20 @@ public final class ClusterKey {
     }
 
     /**
-     * Whether an answer to a challenge proves that the sender has the key of the named principal. Takes the same time for all
+     * Whether a response to a challenge proves that the sender has the key of the named principal. Takes the same time for all
      * wrong answers.
      */
-    public boolean isProof(final String name, final byte[] challenge, final byte[] answer) {
-        if (answer.length == 0 || answer.length % PrincipalKey.KEY_LENGTH != 0 ||
-            answer.length > PrincipalKey.KEYS_MAX * PrincipalKey.KEY_LENGTH) {
+    public boolean isProof(final String name, final byte[] challenge, final byte[] response) {
+        if (response.length == 0 || response.length % PrincipalKey.KEY_LENGTH != 0 ||
+            response.length > PrincipalKey.KEYS_MAX * PrincipalKey.KEY_LENGTH) {
             return false;
         }
         boolean isProof = false;
         for (final byte[] key : keys) {
             final byte[] expected = PrincipalKey.answer(derive(key, name), name, challenge);
-            for (int from = 0; from < answer.length; from += PrincipalKey.KEY_LENGTH) {
+            for (int from = 0; from < response.length; from += PrincipalKey.KEY_LENGTH) {
                 isProof |= MessageDigest.isEqual(
-                    expected, Arrays.copyOfRange(answer, from, from + PrincipalKey.KEY_LENGTH));
+                    expected, Arrays.copyOfRange(response, from, from + PrincipalKey.KEY_LENGTH));
             }
         }
         return isProof;

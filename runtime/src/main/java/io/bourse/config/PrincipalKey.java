@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The name and the key with which a process authenticates to cluster members. It answers a challenge with an HMAC, so that
- * the key itself is never sent and an answer is valid for one session only. During a key rotation there are two keys.
+ * the key itself is never sent and a response is valid for one session only. During a key rotation there are two keys.
  *
  * <p>The key file has one line per key, with the name and 64 hexadecimal digits. It is accessible to its owner only.
  */
@@ -22,9 +22,9 @@ public final class PrincipalKey {
     public static final int CHALLENGE_LENGTH = 32;
     /** Maximum number of keys that are valid at the same time. */
     static final int KEYS_MAX = 2;
-    /** Bytes in a key, and in an answer for each key. */
+    /** Bytes in a key, and in a response for each key. */
     static final int KEY_LENGTH = 32;
-    /** Cluster id of Aeron Cluster. It is part of the HMAC, so that an answer is valid for one cluster only. */
+    /** Cluster id of Aeron Cluster. It is part of the HMAC, so that a response is valid for one cluster only. */
     public static final int CLUSTER_ID = 0;
 
     private static final byte[] ANSWER_DOMAIN = "bourse session v1\0".getBytes(StandardCharsets.US_ASCII);
@@ -76,11 +76,11 @@ public final class PrincipalKey {
 
     /** Answers a challenge of a member, with 32 bytes for each key. */
     public byte[] answer(final byte[] challenge) {
-        final ByteBuffer answer = ByteBuffer.allocate(keys.size() * KEY_LENGTH);
+        final ByteBuffer response = ByteBuffer.allocate(keys.size() * KEY_LENGTH);
         for (final byte[] key : keys) {
-            answer.put(answer(key, name, challenge));
+            response.put(answer(key, name, challenge));
         }
-        return answer.array();
+        return response.array();
     }
 
     /** Writes the key file. Replaces an existing file. */

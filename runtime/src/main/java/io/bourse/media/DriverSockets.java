@@ -176,7 +176,7 @@ final class DriverSockets implements AutoCloseable {
 
     /**
      * A child process, such as a snapshot writer, holds copies of all sockets while it starts. A port that this process has just
-     * closed, as {@link AnswerPorts} does before each use, is then still taken for a moment.
+     * closed, as {@link ResponsePorts} does before each use, is then still taken for a moment.
      */
     private static void openWhenFree(final Consumer<AtomicCounter> open, final AtomicCounter status) {
         for (int attempt = 1; attempt < BIND_ATTEMPTS_MAX; attempt++) {

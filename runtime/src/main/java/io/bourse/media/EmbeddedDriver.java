@@ -220,7 +220,7 @@ public final class EmbeddedDriver implements AutoCloseable {
 
     /**
      * An idle strategy for any thread. On the driver's thread it runs the driver. On other threads it wakes the driver and
-     * sleeps for a millisecond, which suits calls that wait for an answer.
+     * sleeps for a millisecond, which suits calls that wait for a response.
      */
     public IdleStrategy idleStrategy() {
         return new IdleStrategy() {

@@ -80,7 +80,7 @@ public final class MediaDriverSettings {
      * @param endpoints          of the cluster members, the only processes with which the driver exchanges packets
      */
     public static MediaDriver.Context context(final String aeronDirectoryName, final ClusterEndpoints endpoints) {
-        final AnswerPorts ports = new AnswerPorts(endpoints);
+        final ResponsePorts ports = new ResponsePorts(endpoints);
         return endpoints.isOnLoopback() ? context(aeronDirectoryName, true)
             : context(aeronDirectoryName, false).senderPortManager(ports).receiverPortManager(ports)
                 .nameResolver(BackgroundResolver.SHARED.keep(endpoints.hosts()));

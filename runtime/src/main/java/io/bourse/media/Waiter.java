@@ -118,7 +118,7 @@ public final class Waiter implements WakeableIdleStrategy {
         }
     }
 
-    /** Begins a wait within a duty cycle, for the answer to what the agent sends now. */
+    /** Begins a wait within a duty cycle, for the response to what the agent sends now. */
     @Override
     public void reset() {
         sleepNs = SLEEP_NS_MIN;

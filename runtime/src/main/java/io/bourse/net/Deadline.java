@@ -10,7 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Limits the time of a whole network call. The timeouts of libraries are for one read, or end with the headers of an answer. */
+/** Limits the time of a whole network call. The timeouts of libraries are for one read, or end with the headers of a response. */
 public final class Deadline {
     private Deadline() {
     }

@@ -26,13 +26,13 @@ class ClusterKeyTest {
     void shouldProveANameToItsOwnChallengeOnly() throws IOException {
         final ClusterKey key = ClusterKey.readOrCreate(folder.resolve("key"));
         final byte[] challenge = new byte[PrincipalKey.CHALLENGE_LENGTH];
-        final byte[] answer = key.principal("gw-1").answer(challenge);
-        assertTrue(key.isProof("gw-1", challenge, answer));
-        assertTrue(ClusterKey.read(folder.resolve("key")).isProof("gw-1", challenge, answer));
-        assertFalse(key.isProof("gw-2", challenge, answer));
+        final byte[] response = key.principal("gw-1").answer(challenge);
+        assertTrue(key.isProof("gw-1", challenge, response));
+        assertTrue(ClusterKey.read(folder.resolve("key")).isProof("gw-1", challenge, response));
+        assertFalse(key.isProof("gw-2", challenge, response));
         assertFalse(key.isProof("gw-1", challenge, key.principal("gw-2").answer(challenge)));
         challenge[31] = 1;
-        assertFalse(key.isProof("gw-1", challenge, answer));
+        assertFalse(key.isProof("gw-1", challenge, response));
     }
 
     @Test

@@ -18,17 +18,17 @@ class BackgroundResolverTest {
     private static final InetAddress OLD = InetAddress.ofLiteral("192.0.2.1");
     private static final InetAddress NEW = InetAddress.ofLiteral("192.0.2.2");
 
-    private volatile CompletableFuture<InetAddress> answer = completedFuture(OLD);
-    private final BackgroundResolver resolver = new BackgroundResolver(name -> answer.join()).keep(List.of("member"));
+    private volatile CompletableFuture<InetAddress> response = completedFuture(OLD);
+    private final BackgroundResolver resolver = new BackgroundResolver(name -> response.join()).keep(List.of("member"));
 
     @Test
     void shouldNotWaitForASilentServerAndTakeItsLateAnswer() {
-        answer = new CompletableFuture<>();
+        response = new CompletableFuture<>();
 
         assertEquals(OLD, resolve("member"));
         assertNull(resolve("gateway"));
 
-        answer.complete(NEW);
+        response.complete(NEW);
         while (!NEW.equals(resolve("member")) || !NEW.equals(resolve("gateway"))) {
             assertFalse(Thread.currentThread().isInterrupted(), "the new address was not taken");
         }
@@ -36,7 +36,7 @@ class BackgroundResolverTest {
 
     @Test
     void shouldKeepTheAddressOfAMemberAmongAnyNumberOfUnknownNames() {
-        answer = completedFuture(null);
+        response = completedFuture(null);
 
         IntStream.range(0, 2 * BackgroundResolver.NAMES_MAX).forEach(i -> assertNull(resolve("unknown-" + i)));
 

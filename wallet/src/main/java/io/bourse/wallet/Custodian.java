@@ -170,19 +170,19 @@ final class Custodian {
         }).toList();
     }
 
-    private static JsonNode ask(final Supplier<RestClient.Answer> request) {
-        final RestClient.Answer answer;
+    private static JsonNode ask(final Supplier<RestClient.Response> request) {
+        final RestClient.Response response;
         try {
-            answer = request.get();
+            response = request.get();
         } catch (final UncheckedIOException ex) {
             throw new Problem.Unanswered("the exchange does not respond: " + ex.getMessage());
         }
-        if (answer.isOk()) {
-            return answer.json();
+        if (response.isOk()) {
+            return response.json();
         }
         final String message =
-            "the exchange responds with " + answer.status() + " " + answer.text("code") + ": " + answer.text("reason");
-        throw REFUSALS.contains(answer.status()) ? new Problem.Refused(answer.text("code"), message)
+            "the exchange responds with " + response.status() + " " + response.text("code") + ": " + response.text("reason");
+        throw REFUSALS.contains(response.status()) ? new Problem.Refused(response.text("code"), message)
             : new Problem.Unanswered(message);
     }
 }

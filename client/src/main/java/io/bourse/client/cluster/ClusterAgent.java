@@ -68,7 +68,7 @@ public final class ClusterAgent implements AutoCloseable {
     }
 
     /** Asks every member for the end of its events. Blocks the caller for some seconds if one does not answer. */
-    public List<ClusterOperator.MemberAnswer> members() {
+    public List<ClusterOperator.MemberResponse> members() {
         return ClusterOperator.members(transport);
     }
 

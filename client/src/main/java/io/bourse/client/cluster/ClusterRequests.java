@@ -261,7 +261,7 @@ public final class ClusterRequests {
         });
     }
 
-    /** Deposits an amount in minor units. A repeated id has no further effect and gets the same answer. */
+    /** Deposits an amount in minor units. A repeated id has no further effect and gets the same response. */
     public CompletableFuture<Outcome> deposit(
         final long accountId, final int assetId, final long amount, final UUID idempotencyId) {
         return command(DepositEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
@@ -531,8 +531,8 @@ public final class ClusterRequests {
     }
 
     <T> CompletableFuture<T> query(
-        final Class<T> answerType, final int blockLength, final RequestQueue.Encoder encoder) {
-        return queue.submit(answerType, RequestKind.QUERY, HEADER + blockLength, encoder);
+        final Class<T> responseType, final int blockLength, final RequestQueue.Encoder encoder) {
+        return queue.submit(responseType, RequestKind.QUERY, HEADER + blockLength, encoder);
     }
 
     /** Encodes the header. The agent sets the sequence number later. */

@@ -127,7 +127,7 @@ final class InFlightWindow {
         return true;
     }
 
-    /** Removes a message whose answer will never arrive. */
+    /** Removes a message whose response will never arrive. */
     void release(final long sequence) {
         correlationIds[slot(sequence)] = ANSWERED;
         longMessages[slot(sequence)] = null;

@@ -6,16 +6,16 @@ import org.agrona.DirectBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A request without an answer. After submission, only the agent changes it.
+ * A request without a response. After submission, only the agent changes it.
  *
- * @param <T> type of the answer
+ * @param <T> type of the response
  */
 final class PendingRequest<T> {
     static final long NOT_SENT = 0;
 
     private final long correlationId;
     private final long deadlineNs;
-    private final Class<T> answerType;
+    private final Class<T> responseType;
     private final CompletableFuture<T> future = new CompletableFuture<>();
     private final DirectBuffer query;
     private final RequestKind kind;
@@ -32,11 +32,11 @@ final class PendingRequest<T> {
 
     /** Creates a request on the thread that submits it. The message is kept only for a query, which may be repeated. */
     PendingRequest(
-        final long correlationId, final long deadlineNs, final Class<T> answerType, final RequestKind kind,
+        final long correlationId, final long deadlineNs, final Class<T> responseType, final RequestKind kind,
         final DirectBuffer message) {
         this.correlationId = correlationId;
         this.deadlineNs = deadlineNs;
-        this.answerType = answerType;
+        this.responseType = responseType;
         this.kind = kind;
         this.query = kind == RequestKind.QUERY ? message : null;
     }
@@ -103,12 +103,12 @@ final class PendingRequest<T> {
         return asked && nowNs - askedNs >= patienceNs;
     }
 
-    void complete(final Object answer) {
-        future.complete(answerType.cast(answer));
+    void complete(final Object response) {
+        future.complete(responseType.cast(response));
     }
 
     /**
-     * Completes the request without an answer. The reason is OUTCOME_UNKNOWN only for commands that were sent: queries change
+     * Completes the request without a response. The reason is OUTCOME_UNKNOWN only for commands that were sent: queries change
      * nothing.
      */
     void fail() {

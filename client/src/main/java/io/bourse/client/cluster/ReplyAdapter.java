@@ -53,7 +53,7 @@ final class ReplyAdapter {
 
         void onSequenceReply(SequenceReplyDecoder reply);
 
-        void onAnswer(long correlationId, Object answer);
+        void onResponse(long correlationId, Object response);
     }
 
     /** Whether a message is a reply; other messages contain events. */
@@ -100,19 +100,20 @@ final class ReplyAdapter {
             case StateHashReplyDecoder.TEMPLATE_ID ->
                 onStateHash(stateHashReply.wrapAndApplyHeader(buffer, offset, header));
             case ExchangeKindReplyDecoder.TEMPLATE_ID ->
-                listener.onAnswer(kindReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), kindReply.kind());
-            case AccountsReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+                listener.onResponse(kindReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), kindReply.kind());
+            case AccountsReplyDecoder.TEMPLATE_ID -> listener.onResponse(
                 accountsReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), AccountsReply.of(accountsReply));
-            case LimitReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+            case LimitReplyDecoder.TEMPLATE_ID -> listener.onResponse(
                 limitReply.wrapAndApplyHeader(buffer, offset, header).correlationId(),
                 new ClusterRequests.LimitState(limitReply.value(), limitReply.used(), limitReply.max()));
             case PriceCheckReplyDecoder.TEMPLATE_ID ->
-                listener.onAnswer(priceReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), priceReply.resultCode());
+                listener.onResponse(priceReply.wrapAndApplyHeader(buffer, offset, header).correlationId(),
+                    priceReply.resultCode());
             case PositionsReplyDecoder.TEMPLATE_ID -> onPositions(positionsReply.wrapAndApplyHeader(buffer, offset, header));
             case PerpetualReplyDecoder.TEMPLATE_ID -> onPerpetual(perpetualReply.wrapAndApplyHeader(buffer, offset, header));
-            case AtRiskReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+            case AtRiskReplyDecoder.TEMPLATE_ID -> listener.onResponse(
                 atRiskReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), MarginsAtRisk.of(atRiskReply));
-            case ProtectionReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+            case ProtectionReplyDecoder.TEMPLATE_ID -> listener.onResponse(
                 protectionReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), Protections.of(protectionReply));
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
@@ -128,7 +129,7 @@ final class ReplyAdapter {
 
     private void onPositions(final PositionsReplyDecoder reply) {
         final FuturesAccount account = FuturesAccount.of(reply);
-        listener.onAnswer(reply.correlationId(),
+        listener.onResponse(reply.correlationId(),
             DetailedAccount.of(account, new PositionCoursesDecoder().wrapAndApplyHeader(reply.buffer(), reply.limit(), header)));
     }
 
@@ -136,7 +137,7 @@ final class ReplyAdapter {
         final Perpetual market = Perpetual.of(reply);
         final PerpetualControls controls =
             PerpetualControls.of(new PerpetualControlsDecoder().wrapAndApplyHeader(reply.buffer(), reply.limit(), header));
-        listener.onAnswer(reply.correlationId(), new ControlledPerpetual(market, controls));
+        listener.onResponse(reply.correlationId(), new ControlledPerpetual(market, controls));
     }
 
     private void onBalances(final BalancesReplyDecoder reply) {
@@ -152,7 +153,7 @@ final class ReplyAdapter {
             final long locked = group.locked();
             balances.add(new Balance(group.assetId(), available, locked));
         }
-        listener.onAnswer(correlationId, new Balances(code, eventSequence, reportNumber, List.copyOf(balances)));
+        listener.onResponse(correlationId, new Balances(code, eventSequence, reportNumber, List.copyOf(balances)));
     }
 
     /** Reads the EngineTime message that may follow a reply; 0 without one. */
@@ -172,7 +173,7 @@ final class ReplyAdapter {
             group.next();
             orders.add(order(group));
         }
-        listener.onAnswer(correlationId, new OrderPage(
+        listener.onResponse(correlationId, new OrderPage(
             code, eventSequence, reportNumber, more, List.copyOf(orders), engineTimeNs(reply.buffer(), reply.limit(), end)));
     }
 
@@ -191,12 +192,12 @@ final class ReplyAdapter {
     }
 
     private void onAssetTotals(final AssetTotalsReplyDecoder reply) {
-        listener.onAnswer(reply.correlationId(), new AssetTotals(reply.resultCode(), reply.accountsTotal(),
+        listener.onResponse(reply.correlationId(), new AssetTotals(reply.resultCode(), reply.accountsTotal(),
             reply.feesCollected(), reply.depositsTotal(), reply.withdrawalsTotal(), reply.eventSequence()));
     }
 
     private void onStateHash(final StateHashReplyDecoder reply) {
-        listener.onAnswer(reply.correlationId(), new StateHash(reply.stateHash(), reply.eventSequence(),
+        listener.onResponse(reply.correlationId(), new StateHash(reply.stateHash(), reply.eventSequence(),
             reply.logPosition(), reply.openOrderCount(), reply.accountCount()));
     }
 }

@@ -80,12 +80,12 @@ final class RequestQueue {
     }
 
     <T> CompletableFuture<T> submit(
-        final Class<T> answerType, final RequestKind kind, final int length, final Encoder encoder) {
+        final Class<T> responseType, final RequestKind kind, final int length, final Encoder encoder) {
         final long correlationId = correlationIds.incrementAndGet();
         final UnsafeBuffer message = new UnsafeBuffer(new byte[length]);
         encoder.encode(message, correlationId);
         final PendingRequest<T> request =
-            new PendingRequest<>(correlationId, clock.nanoTime() + deadlineNs, answerType, kind, message);
+            new PendingRequest<>(correlationId, clock.nanoTime() + deadlineNs, responseType, kind, message);
         if (pendingCount.incrementAndGet() > PENDING_MAX) {
             pendingCount.decrementAndGet();
             request.fail(Reason.BUSY);

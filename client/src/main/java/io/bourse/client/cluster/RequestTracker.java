@@ -13,11 +13,11 @@ import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends requests from the queue to the cluster and completes them with their answers. Numbers each command when it is sent,
+ * Sends requests from the queue to the cluster and completes them with their responses. Numbers each command when it is sent,
  * keeps it until it is answered, repeats queries that are not answered in time, and ends expired requests.
  */
 final class RequestTracker implements ResultAdapter.Listener {
-    /** A query without an answer is repeated after this time, in ns. */
+    /** A query without a response is repeated after this time, in ns. */
     static final long QUERY_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final int DRAIN_LIMIT = 256;
@@ -108,7 +108,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     }
 
     /**
-     * Handles commands that were executed, but whose answers may have been lost with the event stream. They are kept only as
+     * Handles commands that were executed, but whose responses may have been lost with the event stream. They are kept only as
      * long as their requests wait.
      */
     void abandonThrough(final long lastInSequence) {
@@ -177,10 +177,10 @@ final class RequestTracker implements ResultAdapter.Listener {
         window.answer(inSequence, -request);
     }
 
-    void onAnswer(final long correlationId, final Object answer) {
+    void onResponse(final long correlationId, final Object response) {
         final PendingRequest<?> request = queue.take(correlationId);
         if (request != null) {
-            request.complete(answer);
+            request.complete(response);
         }
     }
 

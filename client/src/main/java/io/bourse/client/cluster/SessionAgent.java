@@ -334,8 +334,8 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     // ---- what comes back
 
     @Override
-    public void onAnswer(final long correlationId, final Object answer) {
-        tracker.onAnswer(correlationId, answer);
+    public void onResponse(final long correlationId, final Object response) {
+        tracker.onResponse(correlationId, response);
     }
 
     @Override

@@ -70,14 +70,14 @@ public final class EventFeedClient {
         while (true) {
             FeedException failure;
             try {
-                final RestClient.Answer answer = gateways.get(gatewayIndex).get(target);
-                if (answer.isOk()) {
-                    return new Page(answer.json().path("events").valueStream().toList(), answer.text("cursor"),
-                        answer.json().path("is_current").asBoolean());
+                final RestClient.Response response = gateways.get(gatewayIndex).get(target);
+                if (response.isOk()) {
+                    return new Page(response.json().path("events").valueStream().toList(), response.text("cursor"),
+                        response.json().path("is_current").asBoolean());
                 }
-                failure = new FeedException(answer.json().path("code").asString("HTTP_" + answer.status()),
-                    answer.text("reason"));
-                if (!answer.isBusy() && answer.status() < SERVER_ERROR) {
+                failure = new FeedException(response.json().path("code").asString("HTTP_" + response.status()),
+                    response.text("reason"));
+                if (!response.isBusy() && response.status() < SERVER_ERROR) {
                     throw failure;
                 }
             } catch (final UncheckedIOException lost) {

@@ -25,14 +25,14 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A client of {@code /api/v1} for one user. It shares no code with the gateway. Thread-safe; all clients share their connections.
- * A request throws {@link UncheckedIOException} if there is no answer within 20 s, or if the thread is interrupted.
+ * A request throws {@link UncheckedIOException} if there is no response within 20 s, or if the thread is interrupted.
  */
 public final class RestClient {
     /** Reads and writes the bodies. */
     public static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     private static final long RETRY_INTERVAL_MS = 500;
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
     private static final String ALGORITHM = "HmacSHA256";
     private static final HttpClient HTTP =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(3)).build();
@@ -47,8 +47,8 @@ public final class RestClient {
     private record Credentials(String userId, String apiKey, String apiSecret, String token) {
     }
 
-    /** The answer to a request. {@code json} is a missing node if the body is not JSON. */
-    public record Answer(int status, HttpHeaders headers, String body, JsonNode json) {
+    /** The response to a request. {@code json} is a missing node if the body is not JSON. */
+    public record Response(int status, HttpHeaders headers, String body, JsonNode json) {
         /** Whether the status is 2xx. */
         public boolean isOk() {
             return status / 100 == 2;
@@ -70,15 +70,15 @@ public final class RestClient {
         }
 
         /** Throws {@link AssertionError} unless the status is 2xx. */
-        public Answer ok() {
+        public Response ok() {
             if (!isOk()) {
                 throw new AssertionError("expected success, got " + this);
             }
             return this;
         }
 
-        /** Throws {@link AssertionError} unless the answer has this status, an error code and a reason. */
-        public Answer refused(final int expectedStatus) {
+        /** Throws {@link AssertionError} unless the response has this status, an error code and a reason. */
+        public Response refused(final int expectedStatus) {
             if (status != expectedStatus || text("code").length() <= 2 || text("reason").length() <= 5) {
                 throw new AssertionError("expected status " + expectedStatus + " with code and reason, got " + this);
             }
@@ -127,9 +127,9 @@ public final class RestClient {
         return new RestClient(baseUrl, credentials, newObserver);
     }
 
-    /** Signs up a user and returns a client with the user's key. Fails like {@link Answer#ok}. */
+    /** Signs up a user and returns a client with the user's key. Fails like {@link Response#ok}. */
     public RestClient newUser() {
-        final Answer user = post("/api/v1/users", Map.of()).ok();
+        final Response user = post("/api/v1/users", Map.of()).ok();
         return signed(baseUrl, user.text("user_id"), user.text("api_key"), user.text("api_secret")).observedBy(observer);
     }
 
@@ -149,24 +149,24 @@ public final class RestClient {
     }
 
     /** Sends a GET request for a path and query. */
-    public Answer get(final String target) {
+    public Response get(final String target) {
         return send("GET", target, "");
     }
 
     /** Sends a DELETE request for a path and query. */
-    public Answer delete(final String target) {
+    public Response delete(final String target) {
         return send("DELETE", target, "");
     }
 
     /** Sends a POST request with a JSON object; null for no body. */
-    public Answer post(final String target, final Map<String, ?> fields) {
+    public Response post(final String target, final Map<String, ?> fields) {
         return send("POST", target, fields == null ? "" : JSON.writeValueAsString(fields));
     }
 
     /** Repeats a POST request every 500 ms while the exchange is busy. The request may be executed more than once. */
-    public Answer postPatiently(final String target, final Map<String, ?> fields, final int retriesMax)
+    public Response postPatiently(final String target, final Map<String, ?> fields, final int retriesMax)
         throws InterruptedException {
-        Answer answer = post(target, fields);
+        Response answer = post(target, fields);
         for (int i = 0; i < retriesMax && answer.isBusy(); i++) {
             Thread.sleep(RETRY_INTERVAL_MS);
             answer = post(target, fields);
@@ -175,7 +175,7 @@ public final class RestClient {
     }
 
     /** Sends a request with the signature or token of this client. The body is JSON, or empty. */
-    public Answer send(final String method, final String target, final String body) {
+    public Response send(final String method, final String target, final String body) {
         if (!credentials.token.isEmpty()) {
             return sendWith(method, target, body, Map.of("Authorization", "Bearer " + credentials.token));
         }
@@ -183,20 +183,20 @@ public final class RestClient {
     }
 
     /** Sends a request with these headers in place of the signature or token. */
-    public Answer sendWith(final String method, final String target, final String body, final Map<String, String> headers) {
+    public Response sendWith(final String method, final String target, final String body, final Map<String, String> headers) {
         final HttpRequest.Builder request = request(method, target, body);
         headers.forEach(request::header);
         return send(request);
     }
 
     /** Sends a request as it is. */
-    public Answer send(final HttpRequest.Builder builder) {
+    public Response send(final HttpRequest.Builder builder) {
         final HttpRequest request = builder.build();
         try {
-            final HttpResponse<String> response = Deadline.of(request.timeout().orElse(ANSWER_TIMEOUT),
+            final HttpResponse<String> response = Deadline.of(request.timeout().orElse(RESPONSE_TIMEOUT),
                 () -> HTTP.send(request, HttpResponse.BodyHandlers.ofString()));
             observer.accept(response);
-            return new Answer(response.statusCode(), response.headers(), response.body(), parse(response.body()));
+            return new Response(response.statusCode(), response.headers(), response.body(), parse(response.body()));
         } catch (final IOException ex) {
             throw new UncheckedIOException(request.method() + " " + request.uri() + ": " + ex, ex);
         }
@@ -204,7 +204,7 @@ public final class RestClient {
 
     /** Prepares a request without signature or token. */
     public HttpRequest.Builder request(final String method, final String target, final String body) {
-        final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl + target)).timeout(ANSWER_TIMEOUT);
+        final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl + target)).timeout(RESPONSE_TIMEOUT);
         return body.isEmpty() ? request.method(method, HttpRequest.BodyPublishers.noBody()) :
             request.method(method, HttpRequest.BodyPublishers.ofString(body)).header("Content-Type", "application/json");
     }

@@ -87,16 +87,16 @@ final class ClusterAgentTest {
         for (int t = 0; t < threadCount; t++) {
             final int thread = t;
             threads.add(Thread.ofPlatform().start(() -> {
-                final List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+                final List<CompletableFuture<Boolean>> responses = new ArrayList<>();
                 for (int i = 0; i < perThread; i++) {
                     final String id = thread + "-" + i;
                     final long quantityLots = 1 + thread * perThread + i;
-                    answers.add(market.buy(10, quantityLots, id).thenCombine(
+                    responses.add(market.buy(10, quantityLots, id).thenCombine(
                         requests.balances(quantityLots % 2 == 0 ? market.buyer : Long.MAX_VALUE),
                         (outcome, balances) -> outcome.isOk() && outcome.remainingLots() == quantityLots &&
                             (balances.code() == ResultCode.OK) == (quantityLots % 2 == 0)));
                 }
-                answers.forEach(answer -> wrong.addAndGet(TestMarket.get(answer) ? 0 : 1));
+                responses.forEach(response -> wrong.addAndGet(TestMarket.get(response) ? 0 : 1));
             }));
         }
         for (final Thread thread : threads) {

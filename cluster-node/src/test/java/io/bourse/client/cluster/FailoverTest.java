@@ -84,8 +84,8 @@ final class FailoverTest {
             assertTrue(permits.tryAcquire(60, TimeUnit.SECONDS), "no answer");
             final String id = "order-" + sent.size();
             sent.add(id);
-            final CompletableFuture<Outcome> answer = market.buy(10, 1, id);
-            answer.whenComplete((outcome, failure) -> {
+            final CompletableFuture<Outcome> response = market.buy(10, 1, id);
+            response.whenComplete((outcome, failure) -> {
                 final long nowNs = System.nanoTime();
                 final long gapNs = nowNs - newestAnswerNs.getAndSet(nowNs);
                 longestGapNs.accumulateAndGet(gapNs, Math::max);

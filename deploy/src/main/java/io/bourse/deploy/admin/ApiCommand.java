@@ -37,24 +37,24 @@ public final class ApiCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         final String url = gateway.url();
-        final RestClient.Answer answer;
+        final RestClient.Response response;
         try {
-            answer = send(gateway.client());
+            response = send(gateway.client());
         } catch (final JacksonException e) {
             throw new StartupException("not a JSON object: " + e.getOriginalMessage(), e);
         } catch (final IOException | UncheckedIOException | IllegalArgumentException e) {
             throw new StartupException("no response from " + url + ": " + e, e);
         }
-        if (!answer.json().isMissingNode()) {
-            System.out.println(answer.json().toPrettyString());
+        if (!response.json().isMissingNode()) {
+            System.out.println(response.json().toPrettyString());
         }
-        if (!answer.isOk()) {
-            System.err.println("bourse: " + url + " responds with HTTP status " + answer.status());
+        if (!response.isOk()) {
+            System.err.println("bourse: " + url + " responds with HTTP status " + response.status());
         }
-        return answer.isOk() ? 0 : 1;
+        return response.isOk() ? 0 : 1;
     }
 
-    private RestClient.Answer send(final RestClient client) throws IOException {
+    private RestClient.Response send(final RestClient client) throws IOException {
         return switch (method) {
             case "GET" -> client.get(path);
             case "DELETE" -> client.delete(path);

@@ -35,19 +35,19 @@ public final class StressCommand implements Runnable {
 
     @Override
     public void run() {
-        final RestClient.Answer answer;
+        final RestClient.Response response;
         try {
-            answer = gateway.client().get("/api/v1/admin/perpetuals/stress" + field("?move_percent=", percent) +
+            response = gateway.client().get("/api/v1/admin/perpetuals/stress" + field("?move_percent=", percent) +
                 field("&market=", market) + field("&brackets=", brackets));
         } catch (final IOException | UncheckedIOException | IllegalArgumentException e) {
             throw new StartupException("cannot ask " + gateway.url() + ": " + e, e);
         }
-        if (!answer.isOk()) {
-            throw new StartupException(gateway.url() + " responds with the status " + answer.status() + ". " +
-                answer.text("reason"));
+        if (!response.isOk()) {
+            throw new StartupException(gateway.url() + " responds with the status " + response.status() + ". " +
+                response.text("reason"));
         }
         System.out.printf(ROW, COLUMNS.stream().map(name -> name.replace('_', ' ')).toArray());
-        answer.json().forEach(row -> System.out.printf(ROW, COLUMNS.stream().map(name -> row.path(name).asString()).toArray()));
+        response.json().forEach(row -> System.out.printf(ROW, COLUMNS.stream().map(name -> row.path(name).asString()).toArray()));
     }
 
     private static String field(final String prefix, final String value) {

@@ -2,7 +2,7 @@ package io.bourse.deploy.demo;
 
 import io.bourse.client.Decimals;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.process.Processes;
 
@@ -106,7 +106,7 @@ public final class DemoSetup {
     }
 
     /** Reports the index price of a perpetual. */
-    public Answer reportIndex(final DemoMarket market, final long priceTicks) {
+    public Response reportIndex(final DemoMarket market, final long priceTicks) {
         return client(FEEDER).post("/api/v1/admin/index", Map.of("market", market.symbol(), "source", 1, "price",
             Decimals.format(priceTicks, market.priceDecimals()), "timestamp", System.currentTimeMillis()));
     }
@@ -118,7 +118,7 @@ public final class DemoSetup {
     public boolean awaitFreshIndex(final DemoMarket market, final long priceTicks, final long timeoutMs) {
         return Processes.await(() -> {
             reportIndex(market, priceTicks);
-            final Answer answer = unsigned.get("/api/v1/perpetuals?symbol=" + market.symbol());
+            final Response answer = unsigned.get("/api/v1/perpetuals?symbol=" + market.symbol());
             return !answer.json().at("/0/is_index_stale").asBoolean(true);
         }, timeoutMs);
     }
@@ -138,7 +138,7 @@ public final class DemoSetup {
 
     private void user(final String name) throws IOException, InterruptedException {
         if (credentials.of(name).isEmpty()) {
-            final Answer answer = unsigned.postPatiently("/api/v1/users", Map.of(), RETRIES_MAX);
+            final Response answer = unsigned.postPatiently("/api/v1/users", Map.of(), RETRIES_MAX);
             if (!answer.isOk()) {
                 throw new IOException("cannot create the demo user " + name + ": " + answer);
             }
@@ -163,7 +163,7 @@ public final class DemoSetup {
 
     private static void require(final RestClient client, final String path, final Map<String, ?> fields)
         throws IOException, InterruptedException {
-        final Answer answer = client.postPatiently(path, fields, RETRIES_MAX);
+        final Response answer = client.postPatiently(path, fields, RETRIES_MAX);
         if (!answer.isOk() && answer.status() != CONFLICT) {
             throw new IOException("the exchange rejected POST " + path + " " + fields + ": " + answer);
         }

@@ -2,7 +2,7 @@ package io.bourse.deploy.demo;
 
 import io.bourse.client.Decimals;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -151,7 +151,7 @@ public final class LiquidityBot implements AutoCloseable {
 
     /** Adds quotes to a side of which users have bought or sold several levels. */
     private void fillUp(final Market market, final long middleTicks) throws IOException {
-        final Answer depth = maker.get("/api/v1/depth?symbol=" + market.definition.symbol() + "&limit=" + LEVELS);
+        final Response depth = maker.get("/api/v1/depth?symbol=" + market.definition.symbol() + "&limit=" + LEVELS);
         if (depth.isOk()) {
             for (int i = depth.json().path("bids").size(); i < LEVELS; i++) {
                 quote(market, middleTicks, true);
@@ -198,7 +198,7 @@ public final class LiquidityBot implements AutoCloseable {
     }
 
     private void quoteAt(final Market market, final long priceTicks, final boolean isBid, final int lotsMin) throws IOException {
-        final Answer answer = certain(market, order(maker, market.definition, isBid, priceTicks,
+        final Response answer = certain(market, order(maker, market.definition, isBid, priceTicks,
             random.nextInt(lotsMin, market.definition.quantityLotsMax() + 1), "GTC"));
         final JsonNode orderId = answer.json().path("order_id");
         if (answer.isOk() && !orderId.isMissingNode()) {
@@ -215,7 +215,7 @@ public final class LiquidityBot implements AutoCloseable {
     }
 
     /** Sends a limit order. */
-    public static Answer order(
+    public static Response order(
         final RestClient user, final DemoMarket market, final boolean isBuy, final long priceTicks, final long quantityLots,
         final String timeInForce) {
         return user.post("/api/v1/order", Map.of(
@@ -227,7 +227,7 @@ public final class LiquidityBot implements AutoCloseable {
     }
 
     /** Throws if the status of the answer leaves the outcome of the request unknown. */
-    private static Answer certain(final Market market, final Answer answer) throws IOException {
+    private static Response certain(final Market market, final Response answer) throws IOException {
         if (answer.status() >= 500 || answer.isBusy()) {
             market.isUncertain = true;
             throw new IOException("the exchange responded with " + answer.status() + " in " + market.definition.symbol());
@@ -236,7 +236,7 @@ public final class LiquidityBot implements AutoCloseable {
     }
 
     private void topUp(final RestClient user, final String name) throws IOException, InterruptedException {
-        final Answer answer = user.get("/api/v1/user/balances");
+        final Response answer = user.get("/api/v1/user/balances");
         if (!answer.isOk()) {
             return;
         }

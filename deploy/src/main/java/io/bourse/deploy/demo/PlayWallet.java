@@ -57,7 +57,7 @@ public final class PlayWallet implements AutoCloseable {
             return 401;
         }
         final String id = RestClient.JSON.readTree(body).path("withdrawal_id").asString();
-        final RestClient.Answer answer = custodian.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle"));
+        final RestClient.Response answer = custodian.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle"));
         // The withdrawal of a repeated event is no longer pending.
         return answer.isOk() || "UNKNOWN_WITHDRAWAL".equals(answer.text("code")) ? 204 : 503;
     }

@@ -25,7 +25,7 @@ public final class FirstMarket {
         if (settings.identity() == Identity.DEMO) {
             return Optional.empty();
         }
-        final RestClient.Answer markets = RestClient.anonymous(settings.httpUrl()).get("/api/v1/markets");
+        final RestClient.Response markets = RestClient.anonymous(settings.httpUrl()).get("/api/v1/markets");
         return markets.isOk() && markets.json().isEmpty()
             ? Optional.of(STEPS.formatted(settings.folder().root(), settings.httpUrl())) : Optional.empty();
     }

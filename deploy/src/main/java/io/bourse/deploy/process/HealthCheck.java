@@ -22,13 +22,13 @@ public final class HealthCheck {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int OK = 200;
 
-    /** Answer of the gateway; {@code status} is 0 if it did not answer. */
+    /** Response of the gateway; {@code status} is 0 if it did not answer. */
     public record Health(int status, String text) {
         public boolean isServing() {
             return status == OK;
         }
 
-        /** The parsed answer, or a text node if it is not JSON. */
+        /** The parsed response, or a text node if it is not JSON. */
         public JsonNode json() {
             try {
                 return new ObjectMapper().readTree(text);

@@ -73,15 +73,15 @@ public final class StartWait {
         return false;
     }
 
-    private void checkConsumers(final JsonNode answer) {
-        if (answer.path("reason").asString().startsWith(WrongMasterKeyException.CAUSE)) {
-            throw new StartupException(answer.path("reason").asString());
+    private void checkConsumers(final JsonNode response) {
+        if (response.path("reason").asString().startsWith(WrongMasterKeyException.CAUSE)) {
+            throw new StartupException(response.path("reason").asString());
         }
         for (final String consumer : Readiness.CONSUMERS) {
-            final long sequence = answer.path(consumer).path("event_sequence").asLong();
-            if ("stale".equals(answer.path(consumer).path("status").asString())) {
+            final long sequence = response.path(consumer).path("event_sequence").asLong();
+            if ("stale".equals(response.path(consumer).path("status").asString())) {
                 note(consumer, sequence, String.format(Locale.ROOT, "%s is catching up: event %,d of %,d",
-                    consumer.replace('_', '-'), sequence, answer.path("event_sequence").asLong()));
+                    consumer.replace('_', '-'), sequence, response.path("event_sequence").asLong()));
             }
         }
     }

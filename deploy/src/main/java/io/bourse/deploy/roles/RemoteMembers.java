@@ -90,7 +90,7 @@ public final class RemoteMembers {
         try {
             return Optional.of(ControlPort.call(endpoints, member, key, ControlPort.Action.STATE,
                 ControlPort.HANDSHAKE_TIMEOUT_MS, ControlPort.Content.NONE, MemberState::read));
-        } catch (final IOException noAnswer) {
+        } catch (final IOException noResponse) {
             return Optional.empty();
         }
     }

@@ -109,10 +109,10 @@ public final class RedisServer implements AutoCloseable {
             socket.connect(new InetSocketAddress("127.0.0.1", port), PING_TIMEOUT_MS);
             socket.setSoTimeout(PING_TIMEOUT_MS);
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
-            final String answer =
+            final String response =
                 new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine();
             // The server asks for a password, so it is ready.
-            return answer != null && answer.startsWith("-NOAUTH");
+            return response != null && response.startsWith("-NOAUTH");
         } catch (final IOException e) {
             return false;
         }

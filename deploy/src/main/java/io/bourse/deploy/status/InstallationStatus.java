@@ -2,7 +2,7 @@ package io.bourse.deploy.status;
 
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.ClusterOperator.Leader;
-import io.bourse.client.ClusterOperator.MemberAnswer;
+import io.bourse.client.ClusterOperator.MemberResponse;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.OperatorOptions;
@@ -42,30 +42,30 @@ final class InstallationStatus implements AutoCloseable {
     /** Requests the status of all members and gateways once. */
     ObjectNode collect() {
         final ObjectNode status = JsonNodeFactory.instance.objectNode().put("config", host.path().toString());
-        final List<MemberAnswer> answers = operator.members();
+        final List<MemberResponse> responses = operator.members();
         final List<Optional<MemberState>> states =
             IntStream.range(0, options.endpoints().memberCount()).mapToObj(control::state).toList();
         final Optional<Leader> leader = operator.leader();
         boolean isWell = leader.isPresent();
         leader.ifPresent(it -> status.put("leader", it.memberId()).put("term", it.leadershipTermId()));
         final ArrayNode members = status.putArray("members");
-        for (final MemberAnswer answer : answers) {
-            final boolean isLeader = leader.filter(it -> it.memberId() == answer.memberId()).isPresent();
-            final Optional<MemberState> state = states.get(answer.memberId());
+        for (final MemberResponse response : responses) {
+            final boolean isLeader = leader.filter(it -> it.memberId() == response.memberId()).isPresent();
+            final Optional<MemberState> state = states.get(response.memberId());
             final boolean isActive = state.filter(MemberState::isActive).isPresent();
-            final ObjectNode member = members.addObject().put("member", answer.memberId())
-                .put("host", options.endpoints().host(answer.memberId()))
-                .put("role", !answer.isWell() ? "DOWN" : isLeader ? "LEADER" : isActive ? "FOLLOWER" : "JOINING");
+            final ObjectNode member = members.addObject().put("member", response.memberId())
+                .put("host", options.endpoints().host(response.memberId()))
+                .put("role", !response.isWell() ? "DOWN" : isLeader ? "LEADER" : isActive ? "FOLLOWER" : "JOINING");
             state.ifPresentOrElse(it -> member.put("version", it.version()), () -> member.put("failure",
-                "no response at TCP port " + options.endpoints().controlAddress(answer.memberId()).getPort()));
-            if (answer.isWell()) {
-                member.put("eventPosition", answer.eventPosition());
+                "no response at TCP port " + options.endpoints().controlAddress(response.memberId()).getPort()));
+            if (response.isWell()) {
+                member.put("eventPosition", response.eventPosition());
             } else {
-                member.put("failure", state.map(MemberState::damage).filter(text -> !text.isEmpty()).orElse(answer.failure()));
+                member.put("failure", state.map(MemberState::damage).filter(text -> !text.isEmpty()).orElse(response.failure()));
             }
-            isWell &= answer.isWell() && isActive;
+            isWell &= response.isWell() && isActive;
         }
-        final List<String> faults = EventPositions.faults(active(answers, states), () -> active(operator.members(), states));
+        final List<String> faults = EventPositions.faults(active(responses, states), () -> active(operator.members(), states));
         faults.forEach(status.putArray(StatusCommand.FAULTS)::add);
         isWell &= faults.isEmpty();
         final ArrayNode gateways = status.putArray("gateways");
@@ -81,10 +81,10 @@ final class InstallationStatus implements AutoCloseable {
     }
 
     private static List<EventPositions.Member> active(
-        final List<MemberAnswer> answers, final List<Optional<MemberState>> states) {
-        return answers.stream().filter(MemberAnswer::isWell).flatMap(answer -> states.get(answer.memberId()).stream()
+        final List<MemberResponse> responses, final List<Optional<MemberState>> states) {
+        return responses.stream().filter(MemberResponse::isWell).flatMap(response -> states.get(response.memberId()).stream()
             .filter(MemberState::isActive).map(state ->
-                new EventPositions.Member(answer.memberId(), state.isLeader(), state.logPosition(), answer.eventPosition())))
+                new EventPositions.Member(response.memberId(), state.isLeader(), state.logPosition(), response.eventPosition())))
             .toList();
     }
 

@@ -68,10 +68,10 @@ public final class ReaderPositions {
             socket.setSoTimeout(TIMEOUT_MS);
             final String commands = "AUTH " + Secrets.read(secrets.redisPasswordFile()) + "\r\nGET bourse:{md}:checkpoint\r\n";
             socket.getOutputStream().write(commands.getBytes(StandardCharsets.US_ASCII));
-            final BufferedReader answers =
+            final BufferedReader responses =
                 new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
-            final boolean isThere = "+OK".equals(answers.readLine()) && !answers.readLine().startsWith("$-");
-            final String[] words = isThere ? answers.readLine().split(" ") : new String[0];
+            final boolean isThere = "+OK".equals(responses.readLine()) && !responses.readLine().startsWith("$-");
+            final String[] words = isThere ? responses.readLine().split(" ") : new String[0];
             if (words.length > NEXT_POSITION_WORD) {
                 positions.put("market-data", Long.parseLong(words[NEXT_POSITION_WORD]));
             }

@@ -133,7 +133,7 @@ public final class StatusCommand implements Callable<Integer> {
     /** Asking the gateway first saves most exchanges the time to connect to the members. */
     private static boolean hasNetworks(final JsonNode run) {
         try {
-            final RestClient.Answer networks = RestClient.anonymous(run.path("httpUrl").asString()).get("/api/v1/networks");
+            final RestClient.Response networks = RestClient.anonymous(run.path("httpUrl").asString()).get("/api/v1/networks");
             return networks.isOk() && !networks.json().isEmpty();
         } catch (final UncheckedIOException unanswered) {
             return false;

@@ -191,7 +191,7 @@ public final class TestExchange implements AutoCloseable {
     }
 
     /** Checks that a request was carried out. */
-    public static RestClient.Answer ok(final RestClient.Answer response) {
+    public static RestClient.Response ok(final RestClient.Response response) {
         assertEquals(200, response.status(), response.body());
         return response;
     }
@@ -222,7 +222,7 @@ public final class TestExchange implements AutoCloseable {
 
     /** A new API key of the user of a session. */
     public RestClient key(final RestClient session, final String scopes) {
-        final RestClient.Answer key = ok(session.post("/api/v1/keys", Map.of("scopes", scopes)));
+        final RestClient.Response key = ok(session.post("/api/v1/keys", Map.of("scopes", scopes)));
         return RestClient.signed("http://localhost:" + port(), null, key.text("api_key"), key.text("api_secret"));
     }
 

@@ -37,7 +37,7 @@ public enum SignUps {
         return DSL.field(DSL.name(name), String.class);
     }
 
-    /** Whether the exchange is a demo; the answer is {@code otherwise} where the users do not tell. */
+    /** Whether the exchange is a demo; the response is {@code otherwise} where the users do not tell. */
     public boolean isDemo(final boolean otherwise) {
         return this == DEMO || this != REAL && otherwise;
     }

@@ -379,10 +379,10 @@ public final class History implements AutoCloseable {
 
     /**
      * Returns the bars of several markets and intervals up to those that are open, like {@link #klines}: to follow them, ask
-     * again from where the answers end. Each answer has a limited number of bars.
+     * again from where the responses end. Each answer has a limited number of bars.
      *
      * @param untilMs {@link Progress#completeUntilMs} of an earlier call
-     * @return an answer for each request, in the same order
+     * @return a response for each request, in the same order
      * @throws IllegalArgumentException if an interval is unknown
      */
     public List<NewBars> barsSince(final List<BarsRequest> requests, final long untilMs) {

@@ -21,7 +21,7 @@ import static org.jooq.impl.DSL.min;
 
 /** Reads bars of an instrument and fills gaps between and after the stored ones with empty bars. */
 final class Klines {
-    /** Maximum number of bars in an answer of {@link #since}. */
+    /** Maximum number of bars in a response of {@link #since}. */
     static final int NEW_BARS_MAX = 100;
 
     private final DSLContext dsl;
@@ -86,11 +86,11 @@ final class Klines {
                 row.getHighTicks(), row.getLowTicks(), row.getCloseTicks(), row.getVolumeLots(), row.getQuoteVolume(),
                 row.getTradeCount(), row.getTakerBuyLots(), row.getTakerBuyQuote(), row.getLastTradeId()));
         }
-        final List<NewBars> answers = new ArrayList<>();
+        final List<NewBars> responses = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            answers.add(newBars(stored.get(i), KlineInterval.of(intervals[i]), startMss[i], untilMs));
+            responses.add(newBars(stored.get(i), KlineInterval.of(intervals[i]), startMss[i], untilMs));
         }
-        return answers;
+        return responses;
     }
 
     private static long startMs(final BarsRequest request, final long untilMs) {

@@ -170,12 +170,12 @@ class KlinesTest {
         long nextMs = 0;
         for (long untilMs = beginMs; nextMs != interval.startMs(NOW_MS);
             untilMs = Math.min(NOW_MS, untilMs + random.nextLong(lengthMs) * (random.nextInt(50) == 0 ? 300 : 3))) {
-            final List<NewBars> answers = history.barsSince(
+            final List<NewBars> responses = history.barsSince(
                 List.of(new BarsRequest(2, name, 0), new BarsRequest(INSTRUMENT, name, nextMs)), untilMs);
-            assertEquals(new NewBars(List.of(), interval.startMs(untilMs)), answers.getFirst());
-            final List<KlineRow> bars = answers.getLast().bars();
+            assertEquals(new NewBars(List.of(), interval.startMs(untilMs)), responses.getFirst());
+            final List<KlineRow> bars = responses.getLast().bars();
             told.addAll(bars.subList(0, bars.size() - 1));
-            nextMs = answers.getLast().nextMs();
+            nextMs = responses.getLast().nextMs();
             assertEquals(bars.getLast().startMs(), nextMs);
         }
         assertEquals(history.klines(INSTRUMENT, name, interval.startMs(beginMs), nextMs, History.LIMIT_MAX), told);

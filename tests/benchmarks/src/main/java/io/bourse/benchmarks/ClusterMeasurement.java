@@ -159,7 +159,7 @@ final class ClusterMeasurement {
     void backlog() throws IOException {
         settle();
         final RestClient operator = processes.operator();
-        final RestClient.Answer feedEnd = operator.get("/api/v1/admin/events?cursor=now");
+        final RestClient.Response feedEnd = operator.get("/api/v1/admin/events?cursor=now");
         final LoadResult made;
         processes.signal("persistence", "STOP");
         processes.signal("market-data", "STOP");

@@ -78,7 +78,7 @@ final class RunningSubject implements AutoCloseable {
     long eventBytes() throws IOException {
         final PrincipalKey key = ClusterKey.readOrCreate(processes.keyFile()).principal("gw-" + SETUP_GATEWAY_ID);
         return ClusterOperator.members(aeron, processes.endpoints(), key).stream()
-            .mapToLong(ClusterOperator.MemberAnswer::eventPosition).max().orElseThrow();
+            .mapToLong(ClusterOperator.MemberResponse::eventPosition).max().orElseThrow();
     }
 
     /** Replaces the binary client by one that signs REST requests. */

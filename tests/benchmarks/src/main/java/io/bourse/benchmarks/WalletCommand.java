@@ -155,7 +155,7 @@ final class WalletCommand implements Callable<Integer> {
         final String addressId = alice.save("BE", OUTSIDE);
         progress.step(withdrawals + " withdrawals of 1 ether");
         for (int asked = 0; asked < withdrawals;) {
-            final RestClient.Answer answer = alice.withdraw("BE", addressId, "1");
+            final RestClient.Response answer = alice.withdraw("BE", addressId, "1");
             if (answer.isBusy()) {
                 Processes.pause(BUSY_PAUSE_MS);
             } else {

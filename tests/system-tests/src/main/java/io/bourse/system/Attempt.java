@@ -1,6 +1,6 @@
 package io.bourse.system;
 
-/** An order or cancel that a trader sent, and the answer to it. */
+/** An order or cancel that a trader sent, and the response to it. */
 record Attempt(
     long accountId,
     String clientOrderId,
@@ -12,7 +12,7 @@ record Attempt(
     long executedLots,
     long sentNs,
     long answeredNs,
-    String answer) {
+    String response) {
 
     /** The outcome as far as the trader knows. */
     enum Outcome {
@@ -21,7 +21,7 @@ record Attempt(
         /** The exchange rejected the request. It must not be executed. */
         REJECTED,
         /**
-         * There was no answer, or the answer says that the outcome is unknown. The request may be executed once or not at
+         * There was no response, or the response says that the outcome is unknown. The request may be executed once or not at
          * all.
          */
         UNKNOWN

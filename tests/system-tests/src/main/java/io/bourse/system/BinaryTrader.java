@@ -41,7 +41,7 @@ final class BinaryTrader extends ChaosTrader implements TradingListener {
     /** Maximum backlog of the schedule. After an outage the trader continues at its normal rate and skips the missed requests. */
     private static final long LATE_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final Duration LAST_ANSWERS = Duration.ofSeconds(30);
+    private static final Duration LAST_RESPONSES = Duration.ofSeconds(30);
 
     private final int instrumentId;
     private final TradingClient client;
@@ -85,14 +85,14 @@ final class BinaryTrader extends ChaosTrader implements TradingListener {
                 Await.pause(Math.min(dueNs - nowNs, POLL_NS));
             }
         }
-        final long deadlineNs = System.nanoTime() + LAST_ANSWERS.toNanos();
+        final long deadlineNs = System.nanoTime() + LAST_RESPONSES.toNanos();
         while (!sent.isEmpty() && !isAbandoned && System.nanoTime() - deadlineNs < 0) {
             client.poll(this);
             Await.pause(POLL_NS);
         }
         if (!sent.isEmpty()) {
             complaints.add("account " + accountId + " received no outcome for requests " + sent.keySet());
-            List.copyOf(sent.keySet()).forEach(request -> onAnswer(request, Outcome.UNKNOWN, 0, 0, "no answer"));
+            List.copyOf(sent.keySet()).forEach(request -> onResponse(request, Outcome.UNKNOWN, 0, 0, "no answer"));
         }
     }
 
@@ -101,7 +101,7 @@ final class BinaryTrader extends ChaosTrader implements TradingListener {
     public List<String> differences(final List<StoredTrade> trades) {
         queriedReport = -1;
         client.query(Query.OPEN_ORDERS);
-        Await.until("the last reports of account " + accountId, LAST_ANSWERS, () -> {
+        Await.until("the last reports of account " + accountId, LAST_RESPONSES, () -> {
             client.poll(this);
             return queriedReport >= 0 && client.nextReport() > queriedReport;
         });
@@ -168,29 +168,29 @@ final class BinaryTrader extends ChaosTrader implements TradingListener {
 
     @Override
     public void onRequestDone(final RequestDoneDecoder report, final boolean isOwn) {
-        onAnswer(report.request(), report.code() == 0 ? Outcome.ACKNOWLEDGED : Outcome.REJECTED, report.orderId(),
+        onResponse(report.request(), report.code() == 0 ? Outcome.ACKNOWLEDGED : Outcome.REJECTED, report.orderId(),
             report.executed(), "code " + report.code());
     }
 
     @Override
     public void onRequestNotExecuted(final long request, final int code, final int retryAfterMs) {
-        onAnswer(request, Outcome.REJECTED, 0, 0, "not executed, code " + code);
+        onResponse(request, Outcome.REJECTED, 0, 0, "not executed, code " + code);
     }
 
-    private void onAnswer(
-        final long request, final Outcome outcome, final long orderId, final long executed, final String answer) {
+    private void onResponse(
+        final long request, final Outcome outcome, final long orderId, final long executed, final String response) {
         final Sent what = sent.remove(request);
         if (what == null) {
-            complaints.add("account " + accountId + " received a report of request " + request + " twice: " + answer);
+            complaints.add("account " + accountId + " received a report of request " + request + " twice: " + response);
             return;
         }
         if (what.old != null) {
-            onCancel(what.old, outcome, what.sentNs, answer);
+            onCancel(what.old, outcome, what.sentNs, response);
         }
         if (what.clientOrderId != 0) {
             final boolean isTaken = outcome == Outcome.ACKNOWLEDGED;
             onOrder(new Attempt(accountId, Long.toString(what.clientOrderId), what.isBuy, what.price, what.quantity, outcome,
-                isTaken ? orderId : 0, isTaken ? executed : 0, what.sentNs, System.nanoTime(), answer), what.rests);
+                isTaken ? orderId : 0, isTaken ? executed : 0, what.sentNs, System.nanoTime(), response), what.rests);
         }
     }
 
@@ -220,9 +220,9 @@ final class BinaryTrader extends ChaosTrader implements TradingListener {
     }
 
     @Override
-    public void onQueryDone(final Query query, final QueryDoneDecoder answer) {
-        if (answer.code() == 0) {
-            queriedReport = answer.newestReport();
+    public void onQueryDone(final Query query, final QueryDoneDecoder response) {
+        if (response.code() == 0) {
+            queriedReport = response.newestReport();
         } else {
             client.query(query);
         }

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -123,7 +123,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
                     wallet.paidTo(name) + ", and has " + balance);
             }
         }
-        final Answer totals = answer(at -> operator.at(at).get("/api/v1/admin/totals?asset=" + ASSET));
+        final Response totals = answer(at -> operator.at(at).get("/api/v1/admin/totals?asset=" + ASSET));
         if (totals.json().path("accounts_total").asLong() != wallet.holding()) {
             violations.add("I18 the wallet holds " + wallet.holding() + ", the exchange " + totals.body());
         }
@@ -191,7 +191,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
         }
     }
 
-    private Answer withdraw(
+    private Response withdraw(
         final Customer it, final String asset, final String address, final long quantity, final Integer... statuses) {
         final String addressId = it.addressIds.computeIfAbsent(asset, _ -> ofSession(it, session ->
             session.post("/api/v1/user/addresses", Map.of("asset", asset, "address", address))).text("address_id"));
@@ -219,21 +219,21 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     private void replaceKey(final Customer it) {
         final RestClient old = it.key;
         it.key = newKey(it);
-        urls.forEach(each -> Trader.answerOf(() -> old.at(each).get(BALANCES)));
+        urls.forEach(each -> Trader.responseOf(() -> old.at(each).get(BALANCES)));
         ofSession(it, session -> session.delete("/api/v1/keys/" + old.apiKey()), 200, 404);
         revoked.add(old);
     }
 
     private RestClient newKey(final Customer it) {
-        final Answer key =
+        final Response key =
             ofSession(it, session -> session.post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW", "password", PASSWORD)));
         return RestClient.signed(url, it.userId, key.text("api_key"), key.text("api_secret"));
     }
 
     /** Logs in again if the session has ended, or is too old to change keys. */
-    private Answer ofSession(final Customer it, final Function<RestClient, Answer> request, final Integer... statuses) {
+    private Response ofSession(final Customer it, final Function<RestClient, Response> request, final Integer... statuses) {
         return answer(at -> {
-            final Answer first = request.apply(it.session.at(at));
+            final Response first = request.apply(it.session.at(at));
             if (first.status() != 401 && first.status() != 403) {
                 return first;
             }
@@ -243,7 +243,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     }
 
     private void logIn(final Customer it) {
-        final Answer session = answer(at -> RestClient.anonymous(at).post("/api/v1/session", it.logIn));
+        final Response session = answer(at -> RestClient.anonymous(at).post("/api/v1/session", it.logIn));
         it.userId = session.text("user_id");
         it.session = RestClient.anonymous(url).withToken(session.text("token"));
     }
@@ -258,16 +258,16 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     }
 
     /** Repeats a request at any gateway until its outcome is known. Without statuses it must succeed. */
-    private Answer answer(final Function<String, Answer> request, final Integer... statuses) {
-        final Answer last = Await.value("an answer to a customer", PATIENCE, () -> {
+    private Response answer(final Function<String, Response> request, final Integer... statuses) {
+        final Response last = Await.value("an answer to a customer", PATIENCE, () -> {
             url = urls.get(random.nextInt(urls.size()));
-            final Answer answer = Trader.answerOf(() -> request.apply(url));
+            final Response response = Trader.responseOf(() -> request.apply(url));
             // A request can grow too old at a gateway that is paused.
-            if (answer.status() == 0 || answer.isBusy() || answer.text("code").equals("BAD_TIMESTAMP")) {
+            if (response.status() == 0 || response.isBusy() || response.text("code").equals("BAD_TIMESTAMP")) {
                 Await.pause(PAUSE_NS);
                 return null;
             }
-            return answer;
+            return response;
         });
         if (!(statuses.length == 0 ? last.isOk() : Set.of(statuses).contains(last.status()))) {
             throw new IllegalStateException("unexpected answer of " + url + ": " + last);

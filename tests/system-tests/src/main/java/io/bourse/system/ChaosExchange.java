@@ -4,7 +4,7 @@ import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.service.Cluster;
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.deploy.config.DataFolder;
@@ -274,7 +274,7 @@ final class ChaosExchange implements AutoCloseable {
             return "there is no leader";
         }
         for (final String gateway : GATEWAYS) {
-            final Answer health = RestClient.anonymous(gatewayUrl(gateway)).get("/api/v1/health");
+            final Response health = RestClient.anonymous(gatewayUrl(gateway)).get("/api/v1/health");
             if (health.status() != 200) {
                 return gateway + " says " + health;
             }

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.demo.LiquidityBot;
@@ -88,7 +88,7 @@ final class ChaosFutures {
     }
 
     private void postWithConsent(final String path, final Map<String, String> fields) {
-        final Answer proposal = operator.post(path, fields);
+        final Response proposal = operator.post(path, fields);
         if (!"APPROVAL_NEEDED".equals(proposal.text("code"))) {
             throw new IllegalStateException("POST " + path + " did not wait for a second operator: " + proposal);
         }
@@ -123,11 +123,12 @@ final class ChaosFutures {
     }
 
     private void order(final RestClient trader) {
-        final Answer answer = LiquidityBot.order(trader, MARKET, random.nextBoolean(), priceTicks + random.nextInt(-500, 500),
+        final Response response = LiquidityBot.order(trader, MARKET, random.nextBoolean(), priceTicks + random.nextInt(-500, 500),
             random.nextInt(1, 30), "GTC");
-        if (answer.isOk()) {
-            acknowledged.put(answer.text("order_id"), Scaled.units(answer.text("executed_quantity"), MARKET.quantityDecimals()));
-        } else if ("INSUFFICIENT_MARGIN".equals(answer.text("code")) && random.nextInt(5) == 0) {
+        if (response.isOk()) {
+            acknowledged.put(response.text("order_id"),
+                Scaled.units(response.text("executed_quantity"), MARKET.quantityDecimals()));
+        } else if ("INSUFFICIENT_MARGIN".equals(response.text("code")) && random.nextInt(5) == 0) {
             paidIn += MARGIN;
             Await.until("a transfer to futures", PATIENCE, () -> trader.post("/api/v1/futures/transfer",
                 Map.of("asset", MARKET.quote(), "amount", Long.toString(MARGIN), "idempotency_key", "top-up-" + paidIn)).isOk());

@@ -52,7 +52,7 @@ final class ChaosHistory {
         for (final Attempt attempt : attempts) {
             lines.add(new Line(attempt.sentNs(), "sent     " + attempt.clientOrderId() + " by account " + attempt.accountId()));
             lines.add(new Line(attempt.answeredNs(), "answered " + attempt.clientOrderId() + " " + attempt.outcome() + " " +
-                attempt.answer()));
+                attempt.response()));
             faults.stream().filter(fault -> fault.beganNs() < attempt.answeredNs() && fault.wellNs() > attempt.sentNs())
                 .forEach(fault -> lines.add(new Line(fault.beganNs(), "fault    " + fault.number() + " " + fault.kind().text() +
                     " " + fault.text())));

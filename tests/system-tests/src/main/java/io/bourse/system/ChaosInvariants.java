@@ -83,7 +83,7 @@ final class ChaosInvariants {
         return new ExchangeObserver(operator, exchange.database()).observe(traders.stream().map(trader -> trader.user).toList());
     }
 
-    /** Compares the answers that the traders got with the engine and with PostgreSQL. */
+    /** Compares the responses that the traders got with the engine and with PostgreSQL. */
     List<String> atRest(final Observed observed) {
         final List<String> violations = new ArrayList<>();
         final List<Attempt> orders = traders.stream().flatMap(trader -> trader.orders().stream()).toList();

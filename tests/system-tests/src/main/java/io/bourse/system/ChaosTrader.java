@@ -43,7 +43,7 @@ abstract class ChaosTrader implements Runnable {
         isRunning = false;
     }
 
-    /** Like {@link #stop}, but does not wait for the answers that are missing. */
+    /** Like {@link #stop}, but does not wait for the responses that are missing. */
     void abandon() {
         isAbandoned = true;
         stop();
@@ -76,8 +76,8 @@ abstract class ChaosTrader implements Runnable {
         }
     }
 
-    void onCancel(final Attempt order, final Attempt.Outcome outcome, final long sentNs, final String answer) {
+    void onCancel(final Attempt order, final Attempt.Outcome outcome, final long sentNs, final String response) {
         cancels.add(new Attempt(accountId, order.clientOrderId(), order.isBuy(), order.priceTicks(), order.quantityLots(),
-            outcome, order.orderId(), 0, sentNs, System.nanoTime(), answer));
+            outcome, order.orderId(), 0, sentNs, System.nanoTime(), response));
     }
 }

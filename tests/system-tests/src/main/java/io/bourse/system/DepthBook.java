@@ -43,7 +43,7 @@ final class DepthBook {
         }
     }
 
-    /** Applies the answer of GET /depth with all levels. Returns false if it is older than the first buffered increment. */
+    /** Applies the response of GET /depth with all levels. Returns false if it is older than the first buffered increment. */
     synchronized boolean join(final JsonNode snapshot) {
         final long snapshotId = snapshot.path("lastUpdateId").asLong(-1);
         if (!waiting.isEmpty() && snapshotId < waiting.getFirst().path("U").asLong() - 1) {
@@ -77,7 +77,7 @@ final class DepthBook {
         }
     }
 
-    /** Differences between this book and the answer of GET /depth at the same update id; empty if they are equal. */
+    /** Differences between this book and the response of GET /depth at the same update id; empty if they are equal. */
     synchronized List<String> differences(final JsonNode snapshot) {
         final List<String> differences = new ArrayList<>();
         if (snapshot.path("lastUpdateId").asLong() != updateId) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks an idle exchange: compares the answers that the traders received with the state of the engine and of PostgreSQL. It
+ * Checks an idle exchange: compares the responses that the traders received with the state of the engine and of PostgreSQL. It
  * shares no code with the exchange.
  */
 final class ExchangeChecker {

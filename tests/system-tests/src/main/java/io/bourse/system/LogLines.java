@@ -89,7 +89,7 @@ final class LogLines {
         // Processes that were paused for half a minute: messages of these processes and of their peers.
         new Expected("terminating connection due to idle-in-transaction timeout", FaultKind.PAUSE_PERSISTENCE),
         new Expected("Thread starvation or clock leap detected", FaultKind.PAUSE_GATEWAY, FaultKind.PAUSE_PERSISTENCE),
-        // A client was paused or killed between the challenge of a member and its answer.
+        // A client was paused or killed between the challenge of a member and its response.
         new Expected("rejected a session: .* did not respond in|failed to establish initial connection: state=REJECTED",
             FaultKind.PAUSE_GATEWAY, FaultKind.PAUSE_MARKET_DATA, FaultKind.PAUSE_PERSISTENCE, FaultKind.KILL_GATEWAY,
             FaultKind.KILL_MARKET_DATA, FaultKind.KILL_PERSISTENCE, FaultKind.KILL_IN_TRANSACTION),

@@ -25,8 +25,8 @@ final class Progress {
     }
 
     /** Time of the first acknowledgement of an order sent after a moment; the moment itself if there is none yet. */
-    synchronized long firstAnswerToOneSentAfter(final long momentNs) {
-        return answersNs(it -> it.sentNs > momentNs).min().orElse(momentNs);
+    synchronized long firstResponseToOneSentAfter(final long momentNs) {
+        return responsesNs(it -> it.sentNs > momentNs).min().orElse(momentNs);
     }
 
     /** Time from {@code fromNs} until every trader had an order acknowledged again; 0 if one had none until {@code toNs}. */
@@ -38,9 +38,9 @@ final class Progress {
 
     /** Longest time without an acknowledgement that overlaps the interval. */
     synchronized long longestGapNs(final long fromNs, final long toNs) {
-        long previous = answersNs(it -> it.answeredNs < fromNs).max().orElse(fromNs);
+        long previous = responsesNs(it -> it.answeredNs < fromNs).max().orElse(fromNs);
         long longest = 0;
-        for (final long answeredNs : answersNs(it -> it.answeredNs >= fromNs && it.answeredNs <= toNs).sorted().toArray()) {
+        for (final long answeredNs : responsesNs(it -> it.answeredNs >= fromNs && it.answeredNs <= toNs).sorted().toArray()) {
             longest = Math.max(longest, answeredNs - previous);
             previous = answeredNs;
         }
@@ -50,7 +50,7 @@ final class Progress {
     /** Number of acknowledgements in each second after the start. */
     synchronized int[] perSecond(final long startNs, final int seconds) {
         final int[] counts = new int[seconds];
-        answersNs(it -> it.answeredNs >= startNs).map(ns -> TimeUnit.NANOSECONDS.toSeconds(ns - startNs))
+        responsesNs(it -> it.answeredNs >= startNs).map(ns -> TimeUnit.NANOSECONDS.toSeconds(ns - startNs))
             .filter(second -> second < seconds).forEach(second -> counts[(int) second]++);
         return counts;
     }
@@ -61,7 +61,7 @@ final class Progress {
         return all.length == 0 ? 0 : all[Math.min(all.length - 1, (int) (quantile * all.length))] / 1e6;
     }
 
-    private LongStream answersNs(final Predicate<Order> condition) {
+    private LongStream responsesNs(final Predicate<Order> condition) {
         return orders.stream().filter(condition).mapToLong(Order::answeredNs);
     }
 }

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.gateway.business.users.SecondFactors;
@@ -152,8 +152,8 @@ final class RecoveryUsers {
     }
 
     private static boolean keyWorks(final RestClient user) {
-        final Answer answer = user.get("/api/v1/user/balances");
-        return answer.status() != 429 && answer.ok().isOk();
+        final Response response = user.get("/api/v1/user/balances");
+        return response.status() != 429 && response.ok().isOk();
     }
 
     private void logIn(final RestClient anonymous) {
@@ -179,7 +179,7 @@ final class RecoveryUsers {
     private void signUp(final List<String> urls) {
         for (int next = 0; isRunning; next++) {
             final RestClient anonymous = RestClient.anonymous(urls.get(next % urls.size()));
-            final Answer user = Trader.answerOf(() -> anonymous.post("/api/v1/users", Map.of()));
+            final Response user = Trader.responseOf(() -> anonymous.post("/api/v1/users", Map.of()));
             if (user.isOk()) {
                 signUps.add(new SignUp(anonymous.signedBy(user.text("api_key"), user.text("api_secret")), System.nanoTime()));
             }

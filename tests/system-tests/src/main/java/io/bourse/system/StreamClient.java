@@ -27,7 +27,7 @@ final class StreamClient implements WebSocket.Listener, AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(3)).build();
 
     private final List<Frame> frames = new CopyOnWriteArrayList<>();
-    private final List<JsonNode> answers = new CopyOnWriteArrayList<>();
+    private final List<JsonNode> responses = new CopyOnWriteArrayList<>();
     private final List<String> faults = new CopyOnWriteArrayList<>();
     private final List<Consumer<Frame>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicInteger nextId = new AtomicInteger();
@@ -58,14 +58,14 @@ final class StreamClient implements WebSocket.Listener, AutoCloseable {
         client.open(httpUrl);
         boolean isSubscribed = false;
         try {
-            final JsonNode answer = client.request("SUBSCRIBE", streams);
-            isSubscribed = !answer.has("error");
+            final JsonNode response = client.request("SUBSCRIBE", streams);
+            isSubscribed = !response.has("error");
             if (!isSubscribed) {
-                throw new IllegalStateException("the exchange refuses " + List.of(streams) + ": " + answer);
+                throw new IllegalStateException("the exchange refuses " + List.of(streams) + ": " + response);
             }
             return client;
         } finally {
-            // If the subscription has timed out, a late answer would leave a second connection that also delivers frames.
+            // If the subscription has timed out, a late response would leave a second connection that also delivers frames.
             if (!isSubscribed) {
                 client.close();
             }
@@ -77,7 +77,7 @@ final class StreamClient implements WebSocket.Listener, AutoCloseable {
             .buildAsync(URI.create(httpUrl.replaceFirst("^http", "ws") + "/ws"), this).join();
     }
 
-    /** Sends a request and returns the answer with the same id. */
+    /** Sends a request and returns the response with the same id. */
     JsonNode request(final String method, final String... params) {
         final int id = nextId.incrementAndGet();
         final ObjectNode request = RestClient.JSON.createObjectNode().put("method", method).put("id", id);
@@ -86,8 +86,8 @@ final class StreamClient implements WebSocket.Listener, AutoCloseable {
             array.add(param);
         }
         send(request.toString());
-        Await.until("the answer to " + request, PATIENCE, () -> answerTo(id) != null);
-        return answerTo(id);
+        Await.until("the answer to " + request, PATIENCE, () -> responseTo(id) != null);
+        return responseTo(id);
     }
 
     /** Sends a text unchanged. */
@@ -113,9 +113,9 @@ final class StreamClient implements WebSocket.Listener, AutoCloseable {
         return isClosed;
     }
 
-    private JsonNode answerTo(final int id) {
-        return StreamSupport.stream(answers.spliterator(), false)
-            .filter(answer -> answer.path("id").asInt(-1) == id).findFirst().orElse(null);
+    private JsonNode responseTo(final int id) {
+        return StreamSupport.stream(responses.spliterator(), false)
+            .filter(response -> response.path("id").asInt(-1) == id).findFirst().orElse(null);
     }
 
     @Override
@@ -134,7 +134,7 @@ final class StreamClient implements WebSocket.Listener, AutoCloseable {
         try {
             final JsonNode message = RestClient.JSON.readTree(text);
             if (!message.has("stream")) {
-                answers.add(message);
+                responses.add(message);
                 return;
             }
             final Frame frame = new Frame(message.path("stream").asString(), message.path("data"), nowNs);

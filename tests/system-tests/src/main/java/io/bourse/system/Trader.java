@@ -1,7 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.system.Attempt.Outcome;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A user who trades SOL_USDC around a fixed price, one request at a time, and records the answers. With several gateways it
+ * A user who trades SOL_USDC around a fixed price, one request at a time, and records the responses. With several gateways it
  * switches to the next one if a gateway does not answer. It retries only requests for which the exchange guarantees
  * idempotency: orders far from the market, which stay open, with the same client order id.
  */
@@ -90,8 +90,8 @@ final class Trader extends ChaosTrader {
             order.put("time_in_force", "IOC");
         }
         final long sentNs = System.nanoTime();
-        final Answer answer = ask(client -> client.post("/api/v1/order", order));
-        onOrder(attempt(order, answer, sentNs), !order.containsKey("time_in_force"));
+        final Response response = ask(client -> client.post("/api/v1/order", order));
+        onOrder(attempt(order, response, sentNs), !order.containsKey("time_in_force"));
     }
 
     /** Sends the same order to two gateways at the same time, like an impatient user. One of them must be rejected. */
@@ -102,10 +102,10 @@ final class Trader extends ChaosTrader {
         final RestClient other = gateways.get((gateway + 1) % gateways.size());
         final long sentNs = System.nanoTime();
         // The common pool has one thread on two cores: a gateway that does not answer would block all traders.
-        final CompletableFuture<Answer> second =
-            CompletableFuture.supplyAsync(() -> answerOf(() -> other.post("/api/v1/order", order)), Thread::startVirtualThread);
-        final Answer answer = ask(client -> client.post("/api/v1/order", order));
-        final List<Attempt> attempts = List.of(attempt(order, answer, sentNs), attempt(order, second.join(), sentNs));
+        final CompletableFuture<Response> second =
+            CompletableFuture.supplyAsync(() -> responseOf(() -> other.post("/api/v1/order", order)), Thread::startVirtualThread);
+        final Response response = ask(client -> client.post("/api/v1/order", order));
+        final List<Attempt> attempts = List.of(attempt(order, response, sentNs), attempt(order, second.join(), sentNs));
         final List<Attempt> taken =
             attempts.stream().filter(attempt -> attempt.outcome() == Outcome.ACKNOWLEDGED).toList();
         final List<Attempt> unknown = attempts.stream().filter(attempt -> attempt.outcome() == Outcome.UNKNOWN).toList();
@@ -127,23 +127,23 @@ final class Trader extends ChaosTrader {
             "client_order_id", name + "-" + orderCount++));
     }
 
-    private Attempt attempt(final Map<String, Object> order, final Answer answer, final long sentNs) {
+    private Attempt attempt(final Map<String, Object> order, final Response response, final long sentNs) {
         final long nowNs = System.nanoTime();
-        final Outcome outcome = outcome(answer);
+        final Outcome outcome = outcome(response);
         final boolean isTaken = outcome == Outcome.ACKNOWLEDGED;
         return new Attempt(accountId, order.get("client_order_id").toString(), "BUY".equals(order.get("side")),
             Scaled.units(order.get("price").toString(), TICK_DECIMALS),
             Scaled.units(order.get("quantity").toString(), LOT_DECIMALS), outcome,
-            isTaken ? answer.json().path("order_id").asLong() : 0,
-            isTaken ? Scaled.units(answer.json().path("executed_quantity").asString("0"), LOT_DECIMALS) : 0,
-            sentNs, nowNs, answer.toString());
+            isTaken ? response.json().path("order_id").asLong() : 0,
+            isTaken ? Scaled.units(response.json().path("executed_quantity").asString("0"), LOT_DECIMALS) : 0,
+            sentNs, nowNs, response.toString());
     }
 
     private void cancelOne() {
         final Attempt order = open.remove(random.nextInt(open.size()));
         final long sentNs = System.nanoTime();
-        final Answer answer = ask(client -> client.delete("/api/v1/order?order_id=" + order.orderId()));
-        onCancel(order, outcome(answer), sentNs, answer.toString());
+        final Response response = ask(client -> client.delete("/api/v1/order?order_id=" + order.orderId()));
+        onCancel(order, outcome(response), sentNs, response.toString());
     }
 
     /**
@@ -169,18 +169,18 @@ final class Trader extends ChaosTrader {
 
     /** An acknowledged order must be visible to its owner from then on, whether it is open or completed. */
     private void lookUp(final RestClient client, final Attempt order) {
-        final Answer answer = answerOf(() -> client.get("/api/v1/order?order_id=" + order.orderId()));
-        if (answer.status() == 404) {
-            complaints.add("acknowledged and then not found: " + order + ": " + answer);
-        } else if (answer.isOk() && !order.clientOrderId().equals(answer.text("client_order_id"))) {
-            complaints.add("asked for order " + order + ", got " + answer);
+        final Response response = responseOf(() -> client.get("/api/v1/order?order_id=" + order.orderId()));
+        if (response.status() == 404) {
+            complaints.add("acknowledged and then not found: " + order + ": " + response);
+        } else if (response.isOk() && !order.clientOrderId().equals(response.text("client_order_id"))) {
+            complaints.add("asked for order " + order + ", got " + response);
         }
     }
 
     private void readBalances(final RestClient client) {
-        final Answer answer = answerOf(() -> client.get("/api/v1/user/balances"));
-        if (answer.isOk()) {
-            for (final JsonNode balance : answer.json()) {
+        final Response response = responseOf(() -> client.get("/api/v1/user/balances"));
+        if (response.isOk()) {
+            for (final JsonNode balance : response.json()) {
                 if (new BigDecimal(balance.path("available").asString()).signum() < 0 ||
                     new BigDecimal(balance.path("locked").asString()).signum() < 0) {
                     complaints.add("negative balance of account " + accountId + ": " + balance);
@@ -189,30 +189,30 @@ final class Trader extends ChaosTrader {
         }
     }
 
-    private Answer ask(final Function<RestClient, Answer> request) {
+    private Response ask(final Function<RestClient, Response> request) {
         final RestClient client = gateways.get(gateway);
-        final Answer answer = answerOf(() -> request.apply(client));
-        if (answer.status() == 0 || answer.status() == 503) {
+        final Response response = responseOf(() -> request.apply(client));
+        if (response.status() == 0 || response.status() == 503) {
             gateway = (gateway + 1) % gateways.size();
         }
-        return answer;
+        return response;
     }
 
-    static Answer answerOf(final Supplier<Answer> request) {
+    static Response responseOf(final Supplier<Response> request) {
         try {
             return request.get();
         } catch (final UncheckedIOException ex) {
-            // Without an answer the outcome is unknown.
-            return new Answer(0, null, ex.getMessage(), RestClient.JSON.missingNode());
+            // Without a response the outcome is unknown.
+            return new Response(0, null, ex.getMessage(), RestClient.JSON.missingNode());
         }
     }
 
-    private static Outcome outcome(final Answer answer) {
-        if (answer.isOk()) {
+    private static Outcome outcome(final Response response) {
+        if (response.isOk()) {
             return Outcome.ACKNOWLEDGED;
         }
         // BUSY and NO_LEADER guarantee that nothing was sent to the cluster. The checker verifies this.
-        final boolean isPromisedUndone = answer.text("code").equals("BUSY") || answer.text("code").equals("NO_LEADER");
-        return answer.status() / 100 == 4 || isPromisedUndone ? Outcome.REJECTED : Outcome.UNKNOWN;
+        final boolean isPromisedUndone = response.text("code").equals("BUSY") || response.text("code").equals("NO_LEADER");
+        return response.status() / 100 == 4 || isPromisedUndone ? Outcome.REJECTED : Outcome.UNKNOWN;
     }
 }

@@ -36,7 +36,7 @@ final class ChaosCheckTest {
         assertEquals(100 * MS, progress.longestGapNs(210 * MS, 300 * MS));
         assertEquals(170 * MS, progress.lastServedAgainNs(30 * MS, 300 * MS, 2));
         assertEquals(0, progress.lastServedAgainNs(30 * MS, 100 * MS, 2));
-        assertEquals(70 * MS, progress.firstAnswerToOneSentAfter(15 * MS));
+        assertEquals(70 * MS, progress.firstResponseToOneSentAfter(15 * MS));
     }
 
     @Test

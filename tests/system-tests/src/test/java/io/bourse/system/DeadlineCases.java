@@ -36,7 +36,7 @@ abstract class DeadlineCases {
         final String[] majority =
             {ClusterStatus.leader(exchange), ClusterStatus.leader(exchange).equals("member-0") ? "member-1" : "member-0"};
         exchange.signal("STOP", majority);
-        final RestClient.Answer unknown = user.post("/api/v1/order", order);
+        final RestClient.Response unknown = user.post("/api/v1/order", order);
         assertEquals("OUTCOME_UNKNOWN", unknown.text("code"));
         exchange.signal("STOP", "gateway");
         exchange.signal("KILL", majority);

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
@@ -40,13 +40,13 @@ final class Desk {
         return user;
     }
 
-    Answer deposit(final RestClient user, final String asset, final String quantity, final String key) {
+    Response deposit(final RestClient user, final String asset, final String quantity, final String key) {
         return user.post("/api/v1/user/deposit",
             Map.of("asset", asset, "quantity", quantity, "idempotency_key", user.userId() + key));
     }
 
     /** Sends a limit order. */
-    Answer order(final RestClient user, final String side, final Object price, final Object quantity) {
+    Response order(final RestClient user, final String side, final Object price, final Object quantity) {
         return user.post("/api/v1/order", Map.of("market", MARKET, "side", side, "price", price, "quantity", quantity));
     }
 

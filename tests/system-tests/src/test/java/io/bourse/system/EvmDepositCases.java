@@ -63,10 +63,10 @@ abstract class EvmDepositCases extends EvmCases {
         anvil.send(anvil.token, alice.depositAddress(gold), "20");
         wallet.blocks(2);
         anvil.mine();
-        wallet.exchange().loseAnswers("/deposits");
+        wallet.exchange().loseResponses("/deposits");
         assertCoins("0", wallet.round().differences().get(gold));
         assertCoins("20", alice.balance(gold));
-        wallet.exchange().loseAnswers(null);
+        wallet.exchange().loseResponses(null);
         wallet.assertBooksAgree();
     }
 

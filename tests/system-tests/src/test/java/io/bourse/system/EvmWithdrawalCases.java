@@ -77,10 +77,10 @@ abstract class EvmWithdrawalCases extends EvmCases {
             assertEquals(0, wallet.slots().size());
         }
         wallet.exchange().lose(null);
-        wallet.exchange().loseAnswers("/transactions");
+        wallet.exchange().loseResponses("/transactions");
         wallet.assertProblem("the exchange");
         assertEquals("PAYING", status(alice, id));
-        wallet.exchange().loseAnswers(null);
+        wallet.exchange().loseResponses(null);
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
         assertEquals(1, wallet.slots().size());
         assertCoins("9", anvil.chain.balance(anvil.token, outside));
@@ -239,7 +239,7 @@ abstract class EvmWithdrawalCases extends EvmCases {
     void shouldServeCcxt() throws IOException {
         openWithCoins(anvil.token);
         alice.save(gold, outside);
-        final RestClient.Answer key =
+        final RestClient.Response key =
             alice.session().post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW", "password", RegularCustomer.PASSWORD)).ok();
         final Function<String, JsonNode> ccxt = action -> assertDoesNotThrow(() -> RestClient.JSON.readTree(rig.exchange().run(
             List.of("node", Anvil.PACKAGES.folder().resolve("ccxt-wallet.js").toString(), rig.exchange().url(),

@@ -2,7 +2,7 @@ package io.bourse.system;
 
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.testing.FreePorts;
@@ -175,7 +175,7 @@ final class ExchangeProcess implements AutoCloseable {
     /** Waits until the gateway reports that all components are well. */
     void awaitReady() {
         final RestClient client = RestClient.anonymous(url());
-        final Answer[] last = new Answer[1];
+        final Response[] last = new Response[1];
         try {
             Await.until("GET /api/v1/health to be 200", READY_LIMIT, () -> {
                 last[0] = client.get("/api/v1/health");

@@ -105,8 +105,8 @@ final class FaultyProxy implements AutoCloseable {
         lostPath = pathEnd == null ? NO_PATH : pathEnd;
     }
 
-    /** Passes the requests whose path has this end, and drops their answers; null for none. */
-    void loseAnswers(final String pathEnd) {
+    /** Passes the requests whose path has this end, and drops their responses; null for none. */
+    void loseResponses(final String pathEnd) {
         unansweredPath = pathEnd == null ? NO_PATH : pathEnd;
     }
 

@@ -37,7 +37,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     private static final String NOT_EXECUTED = "not executed";
 
     /** By ClOrdID: the ExecIDs of its acceptance, or {@link #NOT_EXECUTED}. */
-    private final Map<String, Set<String>> answers = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> responses = new ConcurrentHashMap<>();
     private final Map<String, String> idsByMsgSeqNum = new ConcurrentHashMap<>();
     private final Set<Long> execIds = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -70,8 +70,8 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     }
 
     private void send() {
-        final String id = "fix-" + answers.size();
-        answers.put(id, ConcurrentHashMap.newKeySet());
+        final String id = "fix-" + responses.size();
+        responses.put(id, ConcurrentHashMap.newKeySet());
         final Message order = new Message();
         order.getHeader().setString(35, "D");
         Map.of(11, id, 55, "SOL_USDC", 54, "1", 38, "1", 40, "2", 44, "100", 59, "3").forEach(order::setString);
@@ -90,9 +90,9 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
             execIds.add(Long.valueOf(message.getString(17)));
         }
         if ("j".equals(message.getHeader().getString(35))) {
-            answers.get(idsByMsgSeqNum.get(message.getString(45))).add(NOT_EXECUTED);
+            responses.get(idsByMsgSeqNum.get(message.getString(45))).add(NOT_EXECUTED);
         } else if (List.of("0", "8").contains(message.getString(150))) {
-            answers.computeIfAbsent(message.getString(11), earlier -> ConcurrentHashMap.newKeySet())
+            responses.computeIfAbsent(message.getString(11), earlier -> ConcurrentHashMap.newKeySet())
                 .add("0".equals(message.getString(150)) ? message.getString(17) : NOT_EXECUTED);
         }
     }
@@ -104,12 +104,13 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
         return execIds.stream().mapToLong(Long::longValue).summaryStatistics();
     }
 
-    /** Stops sending, and checks that each order has one answer and is stored once if accepted. Returns how many were. */
+    /** Stops sending, and checks that each order has one response and is stored once if accepted. Returns how many were. */
     int verify(final Database database, final Duration patience) {
         timer.close();
-        Await.until("an answer to each FIX order", patience, () -> answers.values().stream().noneMatch(Set::isEmpty));
-        assertEquals(List.of(), answers.entrySet().stream().filter(each -> each.getValue().size() > 1).toList());
-        final List<String> accepted = answers.keySet().stream().filter(id -> !answers.get(id).contains(NOT_EXECUTED)).toList();
+        Await.until("an answer to each FIX order", patience, () -> responses.values().stream().noneMatch(Set::isEmpty));
+        assertEquals(List.of(), responses.entrySet().stream().filter(each -> each.getValue().size() > 1).toList());
+        final List<String> accepted =
+            responses.keySet().stream().filter(id -> !responses.get(id).contains(NOT_EXECUTED)).toList();
         final String query = "select client_order_id from orders where client_order_id like 'fix-%'";
         Await.until("the FIX orders in PostgreSQL", patience, () -> Set.copyOf(database.texts(query)).containsAll(accepted));
         assertEquals(accepted.size(), database.texts(query).size());

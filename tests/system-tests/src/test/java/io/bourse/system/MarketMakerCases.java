@@ -102,9 +102,10 @@ abstract class MarketMakerCases {
             for (final String path : List.of("depth", "trades", "tickers", "klines")) {
                 RestClient.anonymous(exchange.url()).get("/api/v1/" + path + "?symbol=" + MARKET).ok();
             }
-            final RestClient.Answer answer = makers.getFirst().user.delete("/api/v1/order?client_order_id=never-entered");
+            final RestClient.Response response = makers.getFirst().user.delete("/api/v1/order?client_order_id=never-entered");
             assertTrue(
-                answer.status() == 404 || answer.status() == 503 && !answer.header("Retry-After").isEmpty(), answer::toString);
+                response.status() == 404 || response.status() == 503 && !response.header("Retry-After").isEmpty(),
+                    response::toString);
             awaitQuotes("the kill of the leader");
             kill("market-data");
             exchange.awaitReady();
@@ -129,6 +130,6 @@ abstract class MarketMakerCases {
     private void awaitQuotes(final String after) {
         final long nowNs = System.nanoTime();
         Await.until("a new order of each maker after " + after, PATIENCE,
-            () -> progress.stream().allMatch(each -> each.firstAnswerToOneSentAfter(nowNs) != nowNs));
+            () -> progress.stream().allMatch(each -> each.firstResponseToOneSentAfter(nowNs) != nowNs));
     }
 }

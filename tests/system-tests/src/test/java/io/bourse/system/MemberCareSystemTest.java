@@ -2,7 +2,7 @@ package io.bourse.system;
 
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -139,13 +139,13 @@ final class MemberCareSystemTest {
     private static void assertUnwellWithNewerPostgres(final ExchangeProcess exchange) {
         final Thread start = Thread.ofVirtual().start(exchange::launch);
         final RestClient client = RestClient.anonymous(exchange.url());
-        final List<Answer> wrong = new ArrayList<>();
+        final List<Response> wrong = new ArrayList<>();
         Await.until("health to say that PostgreSQL is ahead", PATIENCE, () -> {
-            final Answer answer = client.get("/api/v1/health");
-            if (answer.status() == 200) {
-                wrong.add(answer);
+            final Response response = client.get("/api/v1/health");
+            if (response.status() == 200) {
+                wrong.add(response);
             }
-            return answer.status() == 503 && "ahead".equals(answer.json().path("persistence").path("status").asString());
+            return response.status() == 503 && "ahead".equals(response.json().path("persistence").path("status").asString());
         });
         exchange.command("down").ok();
         Await.until("the end of the start", PATIENCE, () -> !start.isAlive());
@@ -218,12 +218,12 @@ final class MemberCareSystemTest {
         final RestClient reader = RestClient.anonymous(exchange.url());
         final Map<String, Long> shown = new HashMap<>();
         Await.until("the depth to be the sum of the open orders: " + expected, PATIENCE, () -> {
-            final Answer answer = reader.get("/api/v1/depth?symbol=" + MARKET + "&limit=1000");
+            final Response response = reader.get("/api/v1/depth?symbol=" + MARKET + "&limit=1000");
             shown.clear();
-            if (answer.status() == 200) {
-                answer.json().path("bids").forEach(level -> shown.put(
+            if (response.status() == 200) {
+                response.json().path("bids").forEach(level -> shown.put(
                     "bid " + Scaled.units(level.get(0).asString(), 2), Scaled.units(level.get(1).asString(), 3)));
-                answer.json().path("asks").forEach(level -> shown.put(
+                response.json().path("asks").forEach(level -> shown.put(
                     "ask " + Scaled.units(level.get(0).asString(), 2), Scaled.units(level.get(1).asString(), 3)));
             }
             return shown.equals(expected);
@@ -237,8 +237,8 @@ final class MemberCareSystemTest {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.getOutputStream().write(
                 ("AUTH " + password + "\r\n" + command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII));
-            final String answers = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            assertEquals("+OK\r\n+OK\r\n+OK\r\n", answers);
+            final String responses = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            assertEquals("+OK\r\n+OK\r\n+OK\r\n", responses);
         }
     }
 

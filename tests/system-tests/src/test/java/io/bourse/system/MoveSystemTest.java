@@ -340,7 +340,7 @@ final class MoveSystemTest {
         return Files.readAllLines(visitor.page.waitForDownload(() -> visitor.press(place, label)).path());
     }
 
-    private RestClient.Answer logIn(final String name) {
+    private RestClient.Response logIn(final String name) {
         return anybody.post("/api/v1/session", Map.of("username", name, "password", PASSWORD));
     }
 

@@ -7,7 +7,7 @@ import com.microsoft.playwright.options.RequestOptions;
 import io.bourse.accounts.data.Command;
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
@@ -85,7 +85,7 @@ final class OperatorPageSystemTest {
         }
     }
 
-    /** The browser itself logs the answers that ask for a log-in, a code or a second operator. */
+    /** The browser itself logs the responses that ask for a log-in, a code or a second operator. */
     @AfterEach
     void shouldHaveWrittenNothingToTheConsole() {
         assertLinesMatch(Collections.nCopies(proposalCount, ".*status of 409.*"),
@@ -369,7 +369,7 @@ final class OperatorPageSystemTest {
             .post("/api/v1/users", Map.of("username", name, "password", PASSWORD)).ok().json();
     }
 
-    private static Answer logIn(final String at, final String name, final String password) {
+    private static Response logIn(final String at, final String name, final String password) {
         return RestClient.anonymous(at).post("/api/v1/session", Map.of("username", name, "password", password));
     }
 

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,7 +35,7 @@ import static io.bourse.client.rest.RestClient.JSON;
  * disconnect                    closes all connections
  * sql QUERY, file NAME, status, options
  * </pre>
- * After " | " may follow: {@code user NAME} and {@code let NAME POINTER}, which keep a part of the answer as {@code ${NAME}};
+ * After " | " may follow: {@code user NAME} and {@code let NAME POINTER}, which keep a part of the response as {@code ${NAME}};
  * {@code only POINTER}; {@code by FIELD}, which turns a list into an object; {@code types}, if no value is deterministic.
  */
 final class Program implements AutoCloseable {
@@ -71,11 +71,11 @@ final class Program implements AutoCloseable {
 
     JsonNode run(final String step) throws Exception {
         final String[] parts = step.split(" \\| ");
-        JsonNode answer = execute(parts[0]);
+        JsonNode response = execute(parts[0]);
         for (int i = 1; i < parts.length; i++) {
-            answer = follow(parts[i].split(" "), answer);
+            response = follow(parts[i].split(" "), response);
         }
-        String text = JSON.writeValueAsString(answer);
+        String text = JSON.writeValueAsString(response);
         for (final String name : NAMES.stream().filter(variables::containsKey).toList()) {
             text = text.replace(variables.get(name), "${" + name + "}");
         }
@@ -118,8 +118,8 @@ final class Program implements AutoCloseable {
         };
     }
 
-    private JsonNode follow(final String[] words, final JsonNode answer) {
-        final JsonNode body = answer.has("http") ? answer.path("body") : answer;
+    private JsonNode follow(final String[] words, final JsonNode response) {
+        final JsonNode body = response.has("http") ? response.path("body") : response;
         switch (words[0]) {
             case "let" -> variables.put(words[1], body.at(words[2]).asString());
             case "user" -> {
@@ -137,11 +137,11 @@ final class Program implements AutoCloseable {
                 return object;
             }
             case "types" -> {
-                return answer;
+                return response;
             }
             default -> throw new IllegalArgumentException("unknown step: " + words[0]);
         }
-        return answer;
+        return response;
     }
 
     private String resolve(final String step) {
@@ -156,15 +156,15 @@ final class Program implements AutoCloseable {
     private JsonNode rest(final String who, final String[] words) {
         final RestClient client =
             "session".equals(who) ? clients.get("anybody").withToken(variables.get("token")) : clients.get(who);
-        final Answer answer;
+        final Response response;
         if (words[1].startsWith("/api/v1/") || client.apiKey().isEmpty()) {
-            answer = client.send(words[0], words[1], words.length > 2 ? words[2] : "");
+            response = client.send(words[0], words[1], words.length > 2 ? words[2] : "");
         } else {
             final String target = words[1] + (words[1].contains("?") ? "&" : "?") + "recvWindow=60000&timestamp=" + nowMs;
             final String signature = RestClient.sign(client.apiSecret(), target.substring(target.indexOf('?') + 1));
-            answer = client.sendWith(words[0], target + "&signature=" + signature, "", Map.of("X-MBX-APIKEY", client.apiKey()));
+            response = client.sendWith(words[0], target + "&signature=" + signature, "", Map.of("X-MBX-APIKEY", client.apiKey()));
         }
-        return JSON.createObjectNode().put("http", answer.status()).set("body", answer.json());
+        return JSON.createObjectNode().put("http", response.status()).set("body", response.json());
     }
 
     private JsonNode webSocket(final String[] words) throws IOException {

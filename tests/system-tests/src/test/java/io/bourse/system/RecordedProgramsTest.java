@@ -28,7 +28,7 @@ final class RecordedProgramsTest {
     private static final Path FOLDER = ROOT.resolve("tests/system-tests/src/test/resources/releases");
     private static final String[] OPTIONS = {"--no-demo", "--members", "1"};
     private static final String REQUEST = "> ";
-    private static final String ANSWER = "< ";
+    private static final String RESPONSE = "< ";
 
     @Test
     void shouldRespondToTheRequestsOfThePreviousReleaseAsItDid() throws Exception {
@@ -52,8 +52,8 @@ final class RecordedProgramsTest {
             final Iterator<String> lines = lines(release + ".txt").iterator();
             while (lines.hasNext()) {
                 final String request = lines.next().substring(REQUEST.length());
-                final JsonNode recorded = RestClient.JSON.readTree(lines.next().substring(ANSWER.length()));
-                RecordedAnswer.differences(recorded, program.run(request))
+                final JsonNode recorded = RestClient.JSON.readTree(lines.next().substring(RESPONSE.length()));
+                RecordedResponse.differences(recorded, program.run(request))
                     .forEach(difference -> differences.add(request + " -> " + difference));
             }
         } catch (final AssertionError stuck) {
@@ -88,7 +88,8 @@ final class RecordedProgramsTest {
         final List<String> lines = new ArrayList<>(List.of("# Recorded with release " + release + " by RecordedProgramsTest."));
         for (int i = 0; i < requests.size(); i++) {
             lines.add(REQUEST + requests.get(i));
-            lines.add(ANSWER + RecordedAnswer.of(runs.get(0).get(i), runs.get(1).get(i), requests.get(i).endsWith("| types")));
+            lines.add(RESPONSE +
+                RecordedResponse.of(runs.get(0).get(i), runs.get(1).get(i), requests.get(i).endsWith("| types")));
         }
         Files.write(FOLDER.resolve(release + ".txt"), lines);
     }

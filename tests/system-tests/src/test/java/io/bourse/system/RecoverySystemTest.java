@@ -82,7 +82,7 @@ final class RecoverySystemTest {
             Files.copy(former, key);
             final Thread start = Thread.ofVirtual().start(exchange::launch);
             Await.until("the gateway to name the cause", PATIENCE, () -> {
-                final RestClient.Answer ready = RestClient.anonymous(exchange.url()).get("/api/v1/ready");
+                final RestClient.Response ready = RestClient.anonymous(exchange.url()).get("/api/v1/ready");
                 assertNotEquals(200, ready.status());
                 return ready.json().toString().contains("another master key");
             });

@@ -1,7 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.system.Desk.Money;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -75,7 +75,7 @@ final class SeedFaultsTest {
         final long second = desk.sell(patient, "100", "4");
         final long third = desk.sell(patient, "100", "4");
         final long better = desk.sell(patient, "99.5", "1");
-        final Answer taken = desk.order(hungry, "BUY", "100", "10").ok();
+        final Response taken = desk.order(hungry, "BUY", "100", "10").ok();
         assertEquals(List.of("99.5x1", "100x4", "100x4", "100x1"), fills(taken), taken::toString);
         desk.expect(patient, better, "FILLED", "1");
         desk.expect(patient, first, "FILLED", "4");
@@ -124,7 +124,7 @@ final class SeedFaultsTest {
         Desk.assertSameNumber("452", usdc.locked().toPlainString(), usdc);
         Desk.assertSameNumber("4", desk.money(user, "SOL").locked().toPlainString(), "sell of which 1 of 5 is sold");
 
-        final Answer cancelled = user.delete("/api/v1/orders?market=" + Desk.MARKET).ok();
+        final Response cancelled = user.delete("/api/v1/orders?market=" + Desk.MARKET).ok();
         assertEquals("Cancelled All Orders", cancelled.text("status"), cancelled::toString);
         assertEquals(3, cancelled.json().path("count").asInt(), cancelled::toString);
 
@@ -143,7 +143,7 @@ final class SeedFaultsTest {
         final RestClient buyer = desk.user();
         final Money before = desk.money(buyer, "USDC");
         desk.sell(seller, "90", "1");
-        final Answer buy = desk.order(buyer, "BUY", "100", "1").ok();
+        final Response buy = desk.order(buyer, "BUY", "100", "1").ok();
         assertEquals(List.of("90x1"), fills(buy), buy::toString);
         final Money after = desk.money(buyer, "USDC");
         assertEquals(BigDecimal.ZERO, after.locked());
@@ -199,7 +199,7 @@ final class SeedFaultsTest {
         thief.delete("/api/v1/order?order_id=" + order).refused(404);
         thief.get("/api/v1/order?order_id=" + order).refused(404);
         desk.expect(owner, order, "NEW", "0");
-        final Answer cancelled = owner.delete("/api/v1/order?order_id=" + order).ok();
+        final Response cancelled = owner.delete("/api/v1/order?order_id=" + order).ok();
         assertEquals("Cancelled Order", cancelled.text("status"), cancelled::toString);
         assertEquals(Long.toString(order), cancelled.text("order_id"), cancelled::toString);
         desk.expect(owner, order, "CANCELLED", "0");
@@ -216,10 +216,10 @@ final class SeedFaultsTest {
         final RestClient user = desk.user();
         final Money before = desk.money(user, "USDC");
         for (final String market : List.of("FOO_BAR", "X", "SOL", "SOL_EUR", "_", "A".repeat(2000), "<script>", "' or 1=1")) {
-            final Answer answer = user.post("/api/v1/order",
+            final Response response = user.post("/api/v1/order",
                 Map.of("market", market, "side", "BUY", "price", "100", "quantity", "1"));
-            assertTrue(answer.status() == 400 || answer.status() == 404, answer::toString);
-            answer.refused(answer.status());
+            assertTrue(response.status() == 400 || response.status() == 404, response::toString);
+            response.refused(response.status());
         }
         desk.order(user, "BUY", "1000", "99999").refused(422);
         assertEquals(before, desk.money(user, "USDC"));
@@ -270,8 +270,8 @@ final class SeedFaultsTest {
         user.post("/api/v1/order", Map.of("market", "X", "side", "BUY", "price", "1", "quantity", "1")).refused(400);
         for (final String price : List.of("99999999999", "9223372036854.77", "92233720368547758.07")) {
             for (final String quantity : List.of("9999999999", "9223372036854775.807", "9223372036854775807")) {
-                final Answer answer = desk.order(user, "BUY", price, quantity);
-                assertEquals(4, answer.status() / 100, answer::toString);
+                final Response response = desk.order(user, "BUY", price, quantity);
+                assertEquals(4, response.status() / 100, response::toString);
             }
         }
         final long startNs = System.nanoTime();
@@ -347,7 +347,7 @@ final class SeedFaultsTest {
     }
 
     /**
-     * A system that Bourse re-creates delivered an answer to whichever caller was listening first: with 64 concurrent
+     * A system that Bourse re-creates delivered a response to whichever caller was listening first: with 64 concurrent
      * requests only one in sixty received its own answer. In Bourse each caller receives its own answer.
      */
     @Test
@@ -414,8 +414,8 @@ final class SeedFaultsTest {
                 .anyMatch(frame -> frame.data().toString().contains("104.5")));
         }
         final Money before = desk.money(user, "USDC");
-        final Answer first = desk.deposit(user, "USDC", "12.5", "again").ok();
-        final Answer second = desk.deposit(user, "USDC", "12.5", "again").ok();
+        final Response first = desk.deposit(user, "USDC", "12.5", "again").ok();
+        final Response second = desk.deposit(user, "USDC", "12.5", "again").ok();
         assertEquals(first.json(), second.json());
         Desk.assertSameNumber(before.available().add(new BigDecimal("12.5")).toPlainString(),
             desk.money(user, "USDC").available().toPlainString(), second);
@@ -543,7 +543,7 @@ final class SeedFaultsTest {
     void fault21_errorsAreCodedAndStatusIsTrue() {
         final RestClient seller = desk.user();
         final RestClient buyer = desk.user();
-        final Answer poor = desk.order(buyer, "BUY", "1000", "99999").refused(422);
+        final Response poor = desk.order(buyer, "BUY", "1000", "99999").refused(422);
         assertEquals("INSUFFICIENT_BALANCE", poor.text("code"), poor::toString);
         assertEquals("Failed to Create Order", poor.text("status"), poor::toString);
         buyer.get("/api/v1/order?order_id=999999999").refused(404);
@@ -556,7 +556,7 @@ final class SeedFaultsTest {
         desk.expect(seller, order, "NEW", "0");
         desk.buy(buyer, "100", "0.5");
         desk.expect(seller, order, "PARTIALLY_FILLED", "0.5");
-        final Answer market =
+        final Response market =
             buyer.post("/api/v1/order", Map.of("market", Desk.MARKET, "side", "BUY", "type", "MARKET", "quantity", "1.5")).ok();
         desk.expect(seller, order, "FILLED", "2");
         final JsonNode limitOrder = desk.find(seller, order);
@@ -572,9 +572,9 @@ final class SeedFaultsTest {
         desk.expect(buyer, cancelled, "CANCELLED", "0");
     }
 
-    private static List<String> fills(final Answer answer) {
+    private static List<String> fills(final Response response) {
         final List<String> fills = new ArrayList<>();
-        answer.json().path("fills").forEach(fill -> fills.add(Desk.number(fill.path("price").asString()).toPlainString() + "x" +
+        response.json().path("fills").forEach(fill -> fills.add(Desk.number(fill.path("price").asString()).toPlainString() + "x" +
             Desk.number(fill.path("quantity").asString(fill.path("qty").asString())).toPlainString()));
         return fills;
     }

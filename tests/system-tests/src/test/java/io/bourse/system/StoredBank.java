@@ -34,7 +34,7 @@ final class StoredBank implements StoredExchange.Part {
     public void trade(final ExchangeProcess exchange) {
         final String batch = "batch-" + withdrawalIdByBatch.size();
         deposit(exchange, batch);
-        final RestClient.Answer withdrawal = customer.at(exchange.url()).post(API + "/user/withdraw",
+        final RestClient.Response withdrawal = customer.at(exchange.url()).post(API + "/user/withdraw",
             Map.of("asset", "EUR", "quantity", "30", "idempotency_key", batch, "address_id", addressId)).ok();
         withdrawalIdByBatch.put(batch, withdrawal.text("withdrawal_id"));
         assertEquals(List.of(withdrawal.text("withdrawal_id")), export(exchange, batch));

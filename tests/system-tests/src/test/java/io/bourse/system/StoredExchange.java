@@ -61,7 +61,7 @@ final class StoredExchange {
     }
 
     /** Answers and rows at one moment. */
-    record State(Map<Request, JsonNode> answers, List<List<String>> history) {
+    record State(Map<Request, JsonNode> responses, List<List<String>> history) {
     }
 
     private record Request(RestClient client, String path) {
@@ -111,7 +111,7 @@ final class StoredExchange {
             () -> operator.post(API + "/admin/approvals/" + heldId, Map.of()).status() == 200);
     }
 
-    private RestClient.Answer withdraw(final RestClient user, final String key) {
+    private RestClient.Response withdraw(final RestClient user, final String key) {
         return user.post(API + "/user/withdraw",
             Map.of("asset", "USDC", "quantity", "200", "idempotency_key", key, "address_id", addressId));
     }
@@ -170,9 +170,9 @@ final class StoredExchange {
     /** Reads everything that users and the operator can see. */
     State read(final ExchangeProcess exchange) {
         awaitStored(exchange);
-        final Map<Request, JsonNode> answers = new LinkedHashMap<>();
+        final Map<Request, JsonNode> responses = new LinkedHashMap<>();
         final BiConsumer<RestClient, String> ask = (client, path) ->
-            answers.put(new Request(client, path), client.at(exchange.url()).get(API + path).ok().json());
+            responses.put(new Request(client, path), client.at(exchange.url()).get(API + path).ok().json());
         for (final RestClient user : List.of(alice, bob, carol)) {
             Stream.of("/user/balances", "/orders", "/orders?status=all&limit=500").forEach(path -> ask.accept(user, path));
         }
@@ -186,7 +186,7 @@ final class StoredExchange {
         }
         parts.forEach(part -> part.assertStored(exchange));
         parts.forEach(part -> part.read(ask));
-        return new State(answers, history(exchange));
+        return new State(responses, history(exchange));
     }
 
     /** Checks that every answer has all that it had, and that the same keys and passwords are valid. */
@@ -194,8 +194,8 @@ final class StoredExchange {
         // A restore pauses withdrawals.
         operator.at(exchange.url()).delete(API + "/admin/withdrawal-pause").ok();
         assertHistory(exchange, before);
-        before.answers.forEach((request, answer) -> assertContains(
-            request.path, answer, request.client.at(exchange.url()).get(API + request.path).ok().json()));
+        before.responses.forEach((request, response) -> assertContains(
+            request.path, response, request.client.at(exchange.url()).get(API + request.path).ok().json()));
         revoked.at(exchange.url()).get(API + "/user/balances").refused(401);
         assertEquals(carol.userId(), RestClient.anonymous(exchange.url()).post(API + "/session", LOG_IN).ok().text("user_id"));
     }

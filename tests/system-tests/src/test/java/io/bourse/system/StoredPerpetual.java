@@ -71,7 +71,7 @@ final class StoredPerpetual implements StoredExchange.Part {
         order(exchange, seller, "BUY price=100 quantity=" + quantity);
         order(exchange, holder, "SELL price=100 quantity=" + quantity);
         for (final String id : reducingIds) {
-            final RestClient.Answer order = user.get(API + "/order?order_id=" + id).ok();
+            final RestClient.Response order = user.get(API + "/order?order_id=" + id).ok();
             assertEquals(List.of("REDUCE_ONLY", "7"), List.of(order.text("close_reason"), order.text("strategy_id")),
                 order::toString);
         }

@@ -2,7 +2,7 @@ package io.bourse.system;
 
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
@@ -97,12 +97,12 @@ final class StressStories {
     }
 
     private String orderAndCompare(final RestClient user, final String name, final String price) {
-        final Answer answer = user.post("/api/v1/order", Map.of(
+        final Response response = user.post("/api/v1/order", Map.of(
             "market", Desk.MARKET, "side", "BUY", "price", price, "quantity", "0.1", "client_order_id", name));
-        if (!answer.isOk() || !answer.text("client_order_id").equals(name)) {
-            return name + " was answered " + answer;
+        if (!response.isOk() || !response.text("client_order_id").equals(name)) {
+            return name + " was answered " + response;
         }
-        final JsonNode order = desk.find(user, Long.parseLong(answer.text("order_id")));
+        final JsonNode order = desk.find(user, Long.parseLong(response.text("order_id")));
         final boolean isOwn = order.path("client_order_id").asString().equals(name) &&
             Desk.number(order.path("price").asString()).equals(Desk.number(price)) &&
             order.path("user_id").asString().equals(user.userId());

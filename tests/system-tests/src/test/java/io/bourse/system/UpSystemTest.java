@@ -2,7 +2,7 @@ package io.bourse.system;
 
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.system.ExchangeProcess.CommandResult;
@@ -288,7 +288,7 @@ final class UpSystemTest {
         final RestClient other = RestClient.anonymous(exchange.url()).newUser();
         other.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "3", "idempotency_key", "eth")).ok();
         other.post("/api/v1/order", Map.of("market", "ETH_USDT", "side", "SELL", "price", "2000", "quantity", "3")).ok();
-        final Answer taken =
+        final Response taken =
             user.post("/api/v1/order", Map.of("market", "ETH_USDT", "side", "BUY", "price", "2000", "quantity", "3")).ok();
         assertEquals("3", taken.text("executed_quantity"), taken::toString);
         return user;

@@ -30,7 +30,7 @@ public final class JsonRpc {
         .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build()).build())
         .configureForJackson2().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int ANSWER_BYTES_MAX = 64 << 20;
+    private static final int RESPONSE_BYTES_MAX = 64 << 20;
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final URI url;
@@ -85,7 +85,7 @@ public final class JsonRpc {
                     Base64.getEncoder().encodeToString(Files.readString(cookieFile).strip().getBytes(StandardCharsets.UTF_8)));
             }
             return Deadline.of(TIMEOUT, () -> HTTP.send(request.build(),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX)));
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), RESPONSE_BYTES_MAX)));
         } catch (final IOException ex) {
             throw new Problem("the node does not respond: " + ex);
         }

@@ -51,13 +51,13 @@ public class Problem extends RuntimeException {
 
         private final String code;
 
-        /** With the code of the answer. */
+        /** With the code of the response. */
         public Refused(final String code, final String message) {
             super(message);
             this.code = code;
         }
 
-        /** The code of the answer. */
+        /** The code of the response. */
         public String code() {
             return code;
         }

@@ -22,7 +22,7 @@ import static io.bourse.deploy.admin.doctor.Report.Level.WARNING;
 
 /** The names of an installation, and the way from this host to its members. */
 final class NetworkChecks {
-    private static final int ANSWER_MS_MAX = 2_000;
+    private static final int RESPONSE_MS_MAX = 2_000;
     /** A host sends about one "port unreachable" per second. */
     private static final int UDP_ATTEMPTS = 2;
     /** Distance from the control port to a UDP port of the cluster that no process uses. */
@@ -75,7 +75,7 @@ final class NetworkChecks {
     private void checkTcp(final InetSocketAddress control) {
         String failure = null;
         try (Socket socket = new Socket()) {
-            socket.connect(control, ANSWER_MS_MAX);
+            socket.connect(control, RESPONSE_MS_MAX);
             hasReachedMember = true;
         } catch (final IOException e) {
             failure = e instanceof ConnectException && e.getMessage().contains("refused") ? null : e.getMessage();
@@ -91,14 +91,14 @@ final class NetworkChecks {
         for (int i = 0; i < UDP_ATTEMPTS && (i == 0 || failure != null); i++) {
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, true).connect(unused);
-                socket.setSoTimeout(ANSWER_MS_MAX);
+                socket.setSoTimeout(RESPONSE_MS_MAX);
                 socket.send(new DatagramPacket(longest, longest.length));
                 socket.receive(new DatagramPacket(longest, longest.length));
             } catch (final PortUnreachableException arrived) {
                 failure = null;
             } catch (final SocketTimeoutException silence) {
                 failure = "no response; unless ICMP is filtered, open the UDP ports " + endpoints.portBase() + " to "
-                    + endpoints.answerPorts().getLast() + " between all hosts";
+                    + endpoints.responsePorts().getLast() + " between all hosts";
             } catch (final IOException e) {
                 failure = e.getMessage() + "; packets are fragmented unless the MTU is at least 1404, with IPv6 1424";
             }

@@ -38,8 +38,8 @@ final class PerpetualChecks {
     }
 
     private void run(final RestClient gateway) {
-        final RestClient.Answer perpetuals = gateway.get("/api/v1/perpetuals");
-        final RestClient.Answer markets = gateway.get("/api/v1/markets?with_perpetuals=true");
+        final RestClient.Response perpetuals = gateway.get("/api/v1/perpetuals");
+        final RestClient.Response markets = gateway.get("/api/v1/markets?with_perpetuals=true");
         if (!perpetuals.isOk() || !markets.isOk()) {
             onUnreadable("the gateway is not ready");
             return;

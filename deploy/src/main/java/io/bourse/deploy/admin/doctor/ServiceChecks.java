@@ -81,7 +81,7 @@ final class ServiceChecks {
 
     private void checkRedis(final String url) {
         try (MarketDataReader reader = MarketDataReader.connect(url)) {
-            reader.awaitAnswer();
+            reader.awaitResponse();
             final String policy = reader.evictionPolicy();
             report.check(policy.matches("noeviction|volatile-.*"), policy.isEmpty() ? WARNING : FAILURE, "Redis",
                 "maxmemory-policy " + (policy.isEmpty() ? "cannot be read" : policy), "it must be noeviction");

@@ -129,7 +129,7 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     private static StoredBooks books(final Stores stores) {
         try (MarketDataReader reader = MarketDataReader.connect(stores.redisUrl())) {
-            reader.awaitAnswer();
+            reader.awaitResponse();
             return reader.books();
         } catch (final MarketDataException e) {
             throw new StartupException(e.getMessage(), e);

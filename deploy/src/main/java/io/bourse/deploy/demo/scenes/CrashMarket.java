@@ -1,7 +1,7 @@
 package io.bourse.deploy.demo.scenes;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.demo.LiquidityBot;
@@ -73,7 +73,7 @@ final class CrashMarket {
     }
 
     Optional<Sample> sample() {
-        return Optional.of(overview()).filter(Answer::isOk).map(answer -> answer.json().at("/perpetuals/0"))
+        return Optional.of(overview()).filter(Response::isOk).map(answer -> answer.json().at("/perpetuals/0"))
             .map(it -> new Sample(System.currentTimeMillis(), it.path("mark_price").asDouble(), it.path("fund_equity").asDouble(),
             it.path("holder_count").asInt()));
     }
@@ -102,7 +102,7 @@ final class CrashMarket {
             .filter(closing -> closing.cause() != PositionCause.TRADE).toList();
     }
 
-    private Answer overview() {
+    private Response overview() {
         return setup.client(DemoSetup.OPERATOR).get("/api/v1/admin/perpetuals");
     }
 
@@ -112,7 +112,7 @@ final class CrashMarket {
         return traders.getLast();
     }
 
-    private static JsonNode require(final Answer answer) {
+    private static JsonNode require(final Response answer) {
         if (!answer.isOk()) {
             throw new StartupException("the exchange rejected a request of the demonstration: " + answer);
         }

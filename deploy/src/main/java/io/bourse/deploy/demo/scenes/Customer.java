@@ -14,7 +14,7 @@ public record Customer(RestClient key, RestClient session) {
     public static Customer signUp(final String url, final String name) {
         final RestClient anybody = RestClient.anonymous(url);
         final Map<String, String> logIn = Map.of("username", name, "password", PASSWORD);
-        final RestClient.Answer user = anybody.post("/api/v1/users", logIn).ok();
+        final RestClient.Response user = anybody.post("/api/v1/users", logIn).ok();
         return new Customer(RestClient.signed(url, user.text("user_id"), user.text("api_key"), user.text("api_secret")),
             anybody.withToken(anybody.post("/api/v1/session", logIn).ok().text("token")));
     }
@@ -37,7 +37,7 @@ public record Customer(RestClient key, RestClient session) {
     }
 
     /** Asks for a withdrawal. */
-    public RestClient.Answer withdraw(final String asset, final String addressId, final String quantity) {
+    public RestClient.Response withdraw(final String asset, final String addressId, final String quantity) {
         return session.post("/api/v1/user/withdraw",
             Map.of("asset", asset, "address_id", addressId, "quantity", quantity, "idempotency_key", UUID.randomUUID()));
     }

@@ -47,7 +47,7 @@ public final class MemberProcess {
     /** Longest time for copying the data of the other members. */
     private static final Duration COPY_TIMEOUT = Duration.ofHours(6);
     private static final long START_TIMEOUT_MS = 60_000;
-    /** Time in which the answer to the last command is sent. */
+    /** Time in which the response to the last command is sent. */
     private static final long EXIT_DELAY_MS = 100;
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
@@ -129,7 +129,7 @@ public final class MemberProcess {
             case STOP -> stop();
             case RESTORE -> restore();
             case HANDOVER -> handOver(content.readInt());
-            case KILL -> afterAnswer(() -> Runtime.getRuntime().halt(KILLED));
+            case KILL -> afterResponse(() -> Runtime.getRuntime().halt(KILLED));
             default -> {
                 // Only the state is requested.
             }
@@ -224,11 +224,11 @@ public final class MemberProcess {
             stop();
             work.run();
         } finally {
-            afterAnswer(() -> exit.complete(MemberExit.RESTART));
+            afterResponse(() -> exit.complete(MemberExit.RESTART));
         }
     }
 
-    private static void afterAnswer(final Runnable action) {
+    private static void afterResponse(final Runnable action) {
         CompletableFuture.delayedExecutor(EXIT_DELAY_MS, TimeUnit.MILLISECONDS).execute(action);
     }
 }

@@ -117,10 +117,12 @@ final class S3Objects implements ObjectStore {
             .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
         headers.entrySet().stream().filter(header -> !header.getKey().matches("(?i)host|content-length"))
             .forEach(header -> request.header(header.getKey(), header.getValue()));
-        final HttpResponse<byte[]> answer = Deadline.of(CALL_LIMIT, () -> http.send(request.build(), BodyHandlers.ofByteArray()));
+        final HttpResponse<byte[]> response =
+            Deadline.of(CALL_LIMIT, () -> http.send(request.build(), BodyHandlers.ofByteArray()));
         // The library looks for a body only after this header.
-        return new ResponseInputStream(() -> { }, answer.statusCode(),
-            Map.of("Content-Length", List.of(Integer.toString(answer.body().length))), new ByteArrayInputStream(answer.body()));
+        return new ResponseInputStream(() -> { }, response.statusCode(),
+            Map.of("Content-Length", List.of(Integer.toString(response.body().length))),
+                new ByteArrayInputStream(response.body()));
     }
 
     private Request object(final String key) {

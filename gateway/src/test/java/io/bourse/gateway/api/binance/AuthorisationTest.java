@@ -1,7 +1,7 @@
 package io.bourse.gateway.api.binance;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.Wiring;
 import io.bourse.gateway.api.binance.CompatibleApi.Endpoint;
 import io.bourse.gateway.business.users.Users.Scope;
@@ -48,7 +48,7 @@ class AuthorisationTest {
             final RestClient owner = exchange.trader("AAA");
             final List<String> ids = enterOrders(owner);
             final RestClient session = exchange.session();
-            final Answer key = ok(session.post("/api/v1/keys", Map.of("scopes", "READ")));
+            final Response key = ok(session.post("/api/v1/keys", Map.of("scopes", "READ")));
             final Map<String, RestClient> callers = Map.of("nobody", anybody.signedBy("!", "none"),
                 "forger", anybody.signedBy(owner.apiKey(), "a guess"), "other", exchange.trader("AAA", "QQQ"),
                 "reader", anybody.signedBy(key.text("api_key"), key.text("api_secret")), "operator", exchange.operator());
@@ -61,7 +61,8 @@ class AuthorisationTest {
                     for (final String values : ids) {
                         for (final String name : endpoints.keySet()) {
                             if (isAsked(caller, endpoints.get(name))) {
-                                final Answer response = send(name.contains("/fapi/") ? client.at(second) : client, name, values);
+                                final Response response =
+                                    send(name.contains("/fapi/") ? client.at(second) : client, name, values);
                                 check(caller, name, endpoints.get(name), response.status(), response.json());
                             }
                         }
@@ -120,7 +121,7 @@ class AuthorisationTest {
         count++;
     }
 
-    private static Answer send(final RestClient client, final String name, final String values) {
+    private static Response send(final RestClient client, final String name, final String values) {
         final String query = values + "&timestamp=" + System.currentTimeMillis();
         return client.send(client.request(name.split(" ")[0],
             name.split(" ")[1] + '?' + query + "&signature=" + RestClient.sign(client.apiSecret(), query), "")

@@ -100,7 +100,7 @@ final class Customers {
         final Users.User user = scheduler.pick(users);
         session(user)
             .map(client -> client.post("/api/v1/user/addresses", new TreeMap<>(Map.of("asset", asset, "address", address))))
-            .filter(RestClient.Answer::isOk)
+            .filter(RestClient.Response::isOk)
             .ifPresent(saved -> onRequested.accept(withdraw(user, asset, Long.parseLong(saved.text("address_id")))));
     }
 

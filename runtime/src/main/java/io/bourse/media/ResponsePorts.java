@@ -16,10 +16,10 @@ import java.util.List;
  * Chooses the ports that Aeron would leave to the kernel from those of the cluster, so that a firewall needs no others. Aeron's
  * own port range assumes a single driver on a host.
  */
-public record AnswerPorts(ClusterEndpoints endpoints) implements PortManager {
+public record ResponsePorts(ClusterEndpoints endpoints) implements PortManager {
     /** A UDP port that is free now. If all of the cluster are taken, any other. */
     public int free() throws BindException {
-        final List<Integer> ports = new ArrayList<>(endpoints.answerPorts());
+        final List<Integer> ports = new ArrayList<>(endpoints.responsePorts());
         // At random, because other processes choose at the same time, and packets for a closed port may still arrive.
         Collections.shuffle(ports);
         ports.add(0);

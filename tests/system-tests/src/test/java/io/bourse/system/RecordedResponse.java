@@ -11,8 +11,8 @@ import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** An answer of a release. In place of a value that is not deterministic it has its type, such as {@code "?NUMBER"}. */
-final class RecordedAnswer {
+/** A response of a release. In place of a value that is not deterministic it has its type, such as {@code "?NUMBER"}. */
+final class RecordedResponse {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final String TYPE = "?";
     private static final String STATUS = "http";
@@ -20,10 +20,10 @@ final class RecordedAnswer {
     private static final Set<String> FREE_FIELDS = Set.of("reason", "58", "444", "9", "10", "34", "client");
     private static final String TIME = "\\d{13}|\\d{19}|20\\d\\d-?\\d\\d-?\\d\\d[T-].*";
 
-    private RecordedAnswer() {
+    private RecordedResponse() {
     }
 
-    /** What the answers of two runs have in common. */
+    /** What the responses of two runs have in common. */
     static JsonNode of(final JsonNode one, final JsonNode other, final boolean isOnlyTypes) {
         if (one.isObject()) {
             assertEquals(one.path(STATUS), other.path(STATUS), () -> "a step depends on timing: " + one + ", then " + other);
@@ -43,7 +43,7 @@ final class RecordedAnswer {
         return one.isNull() || !isOnlyTypes && one.equals(other) && !one.asString().matches(TIME) ? one : typeOf(one);
     }
 
-    /** Each field of the recorded answer that the actual one lacks, or has with another type or value. It may have more. */
+    /** Each field of the recorded response that the actual one lacks, or has with another type or value. It may have more. */
     static List<String> differences(final JsonNode recorded, final JsonNode actual) {
         final List<String> differences = new ArrayList<>();
         compare("", recorded, actual, differences);
