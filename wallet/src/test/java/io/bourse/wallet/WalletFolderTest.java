@@ -44,7 +44,7 @@ class WalletFolderTest {
     @Test
     void shouldNameTheCauseOfAWrongSetting() {
         assertWrong("there is no field confirmation", "\"confirmations\": 64", "\"confirmation\": 1, \"confirmations\": 64");
-        assertWrong("Duplicate field", "\"confirmations\": 64", "\"confirmations\": 1, \"confirmations\": 64");
+        assertWrong("Duplicate Object property", "\"confirmations\": 64", "\"confirmations\": 1, \"confirmations\": 64");
         assertWrong("confirmations must be 1 or more", "\"confirmations\": 64", "\"confirmations\": 0");
         assertWrong("0,002", "\"0.002\"", "\"0,002\"");
         assertWrong("is no address", "0xA0b8", "0xa0b8");

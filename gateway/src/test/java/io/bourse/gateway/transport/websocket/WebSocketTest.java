@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -323,7 +324,7 @@ public class WebSocketTest {
                     assertEquals(last + 1, id);
                     last = id;
                 }
-            } catch (final IOException closed) {
+            } catch (final IOException | UnexpectedEndOfInputException closed) {
                 assertTrue(last < 20_000, closed.toString());
             }
         }
@@ -365,7 +366,7 @@ public class WebSocketTest {
                 for (int last = 0; last < 200; frames++) {
                     final JsonNode update = client.awaitStream(kind + ".A_Q");
                     assertEquals(last + 1, update.path("U").asInt());
-                    update.path("b").forEach(level -> bids.put(level.get(0).asString(), level.get(1).asInt()));
+                    update.path("b").forEach(level -> bids.put(level.get(0).asString(), level.get(1).asInt(0)));
                     last = update.path("u").asInt();
                 }
                 assertTrue(frames < 100, frames + " frames");
