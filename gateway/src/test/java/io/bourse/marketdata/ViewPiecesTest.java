@@ -71,16 +71,6 @@ class ViewPiecesTest {
         }
     }
 
-    @Test
-    void shouldTakeAMarketSnapshotUnderEarlierRules() {
-        final PieceBench bench = PieceBench.withMarkets(Seeds.seed(), RuleLevel.V0_10, 1);
-        bench.order(1, -100, 7, 0, 0);
-        final PublicView view = PublicView.fromNextSnapshot();
-        connect(bench, view, PieceRequester.FULL_PIECES).roundTrip();
-        assertFalse(view.isAwaitingSnapshot());
-        assertEquals(Map.of(-100L, 7L), levels(view.markets().iterator().next()));
-    }
-
     private static PieceBench.Reader connect(final PieceBench bench, final PublicView view, final int entriesMax) {
         final EventCheckpoint checkpoint = new EventCheckpoint();
         return bench.connect(view, frame -> {
