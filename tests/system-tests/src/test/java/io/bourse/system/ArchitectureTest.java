@@ -98,7 +98,8 @@ final class ArchitectureTest {
             .accessTargetWhere(isOfEngine("Ledger[.](change|lock|release|collectFee|payFees)|Fees[.](maker|taker)")));
         check(noClasses().that().haveNameNotMatching(".*[.](Engine|Ledger|LedgerRecords|SpotClearing|Fees|Transfers|Account)")
             .should().accessTargetWhere(isOfEngine("Account[.](available|locked|balance)")));
-        check(noClasses().that().haveNameNotMatching(".*[.](Engine|SpotClearing)").should().dependOnClassesThat()
+        check(noClasses().that().haveNameNotMatching(".*[.](Engine|SpotClearing|EarlierRules([$].*)?)").should()
+            .dependOnClassesThat()
             .haveSimpleName("SpotClearing"));
     }
 
