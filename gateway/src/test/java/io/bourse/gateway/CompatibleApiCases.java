@@ -213,7 +213,7 @@ abstract class CompatibleApiCases {
             final List<String> responses = new ArrayList<>();
             for (int i = 0; i < 8; i++) {
                 final JsonNode response = socket.awaitReply();
-                responses.add(response.path("id").asString() + ' ' + response.path("status").asInt() + ' ' +
+                responses.add(response.path("id").asString("null") + ' ' + response.path("status").asInt() + ' ' +
                     response.path("error").path("code").asInt());
             }
             assertEquals(List.of("1 200 0", "2 200 0", "x 400 -1102", "4 404 -1000", "5 400 -1102", "null 400 -1100", "7 200 0",

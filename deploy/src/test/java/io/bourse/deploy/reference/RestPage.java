@@ -81,6 +81,7 @@ final class RestPage {
 
     private static String type(final JsonNode schema) {
         final JsonNode type = schema.has("enum") ? schema.path("enum") : schema.path("type");
-        return type.isArray() ? type.valueStream().map(JsonNode::asString).collect(Collectors.joining(", ")) : type.asString();
+        return type.isArray() ? type.valueStream().map(it -> it.asString("null"))
+            .collect(Collectors.joining(", ")) : type.asString();
     }
 }
