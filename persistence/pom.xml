@@ -64,6 +64,13 @@
             <goals><goal>add-source</goal></goals>
             <configuration><sources><source>${project.build.directory}/generated-sources/jooq</source></sources></configuration>
           </execution>
+          <execution>
+            <!-- Shared with the benchmarks as sources, because ./bourse bench builds no test jars. -->
+            <id>add-generated-history</id>
+            <phase>generate-test-sources</phase>
+            <goals><goal>add-test-source</goal></goals>
+            <configuration><sources><source>${project.basedir}/../tests/generated-history/src/main/java</source></sources></configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

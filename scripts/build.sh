@@ -37,6 +37,7 @@ is_built() { # the build output exists and no source is newer
     case "$module" in tests/system-tests | tests/benchmarks | tests/simulator) [ "$module" = "$MODULE" ] || continue ;; esac
     sources+=("$module/pom.xml" "$module/src/main")
     [ ! -d "$ROOT/$module/src/build" ] || sources+=("$module/src/build")
+    [ "$module" != tests/benchmarks ] || sources+=(tests/generated-history)
   done
   [ -z "$(cd "$ROOT" && find "${sources[@]}" -newer "$STAMP" -print -quit)" ]
 }

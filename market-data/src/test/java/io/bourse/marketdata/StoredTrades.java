@@ -1,6 +1,7 @@
 package io.bourse.marketdata;
 
-import io.bourse.persistence.admin.GeneratedHistory;
+import io.bourse.persistence.database.Migrations;
+import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.History;
 import io.bourse.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
@@ -17,7 +18,7 @@ final class StoredTrades implements AutoCloseable {
 
     /** @param columns SQL for time in ms, price, quantity, quote amount and whether the taker sells, of the trade {@code n} */
     StoredTrades(final long count, final String columns) throws IOException, SQLException {
-        GeneratedHistory.createTables(url(), "postgres", null);
+        Migrations.run(new Postgres(url(), "postgres", null));
         try (Connection connection = postgres.getPostgresDatabase().getConnection()) {
             connection.createStatement().execute("""
                 create temporary view given (id, ms, price, lots, quote, sells) as

@@ -1,5 +1,5 @@
 /**
- * Work of operators on the database: rebuild, export, archiving, import and measurements. Begin with
+ * Work of operators on the database: rebuild, export, archiving and import. Begin with
  * {@link io.bourse.persistence.admin.Rebuild}.
  */
 package io.bourse.persistence.admin;
