@@ -58,7 +58,7 @@ final class EngineSubjectsTest {
         /** The traversal of the state. */
         SNAPSHOTS("""
             BookReader EarlierFormat EarlierRecords EngineState ExtensionRecords HeaderRecord LedgerRecords MarketRecords
-            OrderRecords OrderSample OrderWriter RecordReader Sampling SessionRecords StateDump StateHash StatePart
+            OrderRecords OrderSample OrderWriter RecordReader Sampling SessionRecords StateHash StatePart
             TransferRecords""",
             VALUES, STATE, MONEY, ORDERS, SESSIONS),
         /** The public commands and the cycle around them. */
