@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
@@ -79,17 +78,6 @@ public record ExchangeAddress(Path dataFolder, JsonNode json) {
 
     String redisUrl() {
         return text("redisUrl");
-    }
-
-    /** The size of the tables and indexes in PostgreSQL, in bytes. */
-    public long databaseBytes() throws IOException {
-        try (Connection connection = connectToPostgres();
-            ResultSet size = connection.createStatement().executeQuery("select pg_database_size(current_database())")) {
-            size.next();
-            return size.getLong(1);
-        } catch (final SQLException e) {
-            throw new LoadException("PostgreSQL does not respond: " + e.getMessage(), e);
-        }
     }
 
     /** Opens a new connection to the PostgreSQL of the exchange. */

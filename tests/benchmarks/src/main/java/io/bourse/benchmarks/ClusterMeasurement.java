@@ -4,12 +4,16 @@ import io.bourse.benchmarks.ProcessorTime.PerMessage;
 import io.bourse.client.rest.EventFeedClient;
 import io.bourse.client.rest.RestClient;
 import io.bourse.load.ExchangeAddress;
+import io.bourse.load.LoadException;
 import io.bourse.load.LoadGenerator;
 import io.bourse.load.LoadResult;
 import org.HdrHistogram.Histogram;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -86,7 +90,7 @@ final class ClusterMeasurement {
 
     void highest() throws IOException {
         settle();
-        final long bytesBefore = subject.hasPersistence() ? ExchangeAddress.of(processes.data()).databaseBytes() : 0;
+        final long bytesBefore = subject.hasPersistence() ? databaseBytes(ExchangeAddress.of(processes.data())) : 0;
         final long eventBytesBefore = subject.hasGateway() ? running.eventBytes() : 0;
         final Map<String, ProcessorTime> before = processes.processorTimes();
         final Usage usage = usage();
@@ -97,7 +101,7 @@ final class ClusterMeasurement {
         figures.put(Figure.RATE_IDLE, usage().idlePercentSince(usage));
         processes.processorTimes().forEach((role, time) -> cpuByRole.put(role, time.since(before.get(role), result.answered())));
         if (subject.hasPersistence()) {
-            final double addedBytes = ExchangeAddress.of(processes.data()).databaseBytes() - bytesBefore;
+            final double addedBytes = databaseBytes(ExchangeAddress.of(processes.data())) - bytesBefore;
             figures.put(Figure.STORED_BYTES, addedBytes / result.answered());
         }
         if (subject.hasGateway()) {
@@ -326,5 +330,16 @@ final class ClusterMeasurement {
     }
 
     private record Step(long beganNs, long eventSequence) {
+    }
+
+    /** The size of the tables and indexes in PostgreSQL, in bytes. */
+    private static long databaseBytes(final ExchangeAddress exchange) throws IOException {
+        try (Connection connection = exchange.connectToPostgres();
+            ResultSet size = connection.createStatement().executeQuery("select pg_database_size(current_database())")) {
+            size.next();
+            return size.getLong(1);
+        } catch (final SQLException e) {
+            throw new LoadException("PostgreSQL does not respond: " + e.getMessage(), e);
+        }
     }
 }
