@@ -103,12 +103,6 @@ public final class StateAtEvent {
         return visit;
     }
 
-    /** Whether a member's log leads to its state without a snapshot: it is complete, and all of it follows the present rules. */
-    public static boolean needsNoSnapshot(final Path memberFolder) throws IOException {
-        final MemberRecordings member = MemberRecordings.find(0, memberFolder);
-        return member.log() != null && member.hasReplayableBeginning();
-    }
-
     private void play(final MemberRecordings member) throws IOException {
         if (member.log() == null) {
             throw new IOException("it has no log");
