@@ -37,17 +37,9 @@ public final class ArchiveRepair {
     /**
      * Verifies an archive and repairs the effects of an unclean stop.
      *
-     * @throws NodeException if the archive is damaged
-     */
-    public static void repair(final Path archive) {
-        repair(archive, true);
-    }
-
-    /**
-     * Like {@link #repair(Path)}.
-     *
      * @param areEventsSynced false if the member has not stopped cleanly. Any of the newest pages and files of its events may
      *                        then be missing, wherever the catalog says that they end
+     * @throws NodeException if the archive is damaged
      */
     public static void repair(final Path archive, final boolean areEventsSynced) {
         if (!ArchiveCatalog.exists(archive)) {

@@ -117,7 +117,7 @@ class ArchiveRepairTest {
 
     @Test
     void shouldFindNothingWrongWithWhatWasWritten() throws IOException {
-        ArchiveRepair.repair(archive);
+        repair(archive);
         assertEquals(FRAMES.getLast().next(), recording().stopPosition());
         assertTrue(FRAMES.size() > 200);
         assertTrue(FRAMES.getLast().next() > 2 * SEGMENT_LENGTH, "three files");
@@ -131,14 +131,14 @@ class ArchiveRepairTest {
         for (final Frame frame : List.of(FRAMES.get(20), FRAMES.get(21), FRAMES.get(22), FRAMES.get(FRAMES.size() - 2))) {
             for (long position = frame.begin(); position < frame.end(); position += position < frame.begin() + 40 ? 1 : 97) {
                 flip(position, mask(position - frame.begin(), random));
-                final NodeException damage = assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive));
+                final NodeException damage = assertThrows(NodeException.class, () -> repair(archive));
                 assertEquals(MemberExit.DAMAGED, damage.exit());
                 assertTrue(isDamagedNear(frame));
                 copySegments();
                 flipped++;
             }
         }
-        ArchiveRepair.repair(archive);
+        repair(archive);
         assertFalse(isDamagedNear(FRAMES.get(20)));
         assertTrue(flipped > 160);
     }
@@ -163,13 +163,13 @@ class ArchiveRepairTest {
                 open();
                 flip(frame.begin() + offset, mask(offset, random));
                 assertEquals(MemberExit.DAMAGED,
-                    assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
+                    assertThrows(NodeException.class, () -> repair(archive)).exit());
                 copySegments();
             }
             open();
             zero(frame.begin(), 4);
             assertEquals(MemberExit.DAMAGED,
-                assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
+                assertThrows(NodeException.class, () -> repair(archive)).exit());
             copySegments();
         }
     }
@@ -180,10 +180,10 @@ class ArchiveRepairTest {
         for (final long torn : new long[]{last.begin(), last.begin() + 8, last.begin() + 32, last.end() - 1}) {
             open();
             zero(torn, (int) (last.next() - torn));
-            ArchiveRepair.repair(archive);
+            repair(archive);
             assertEquals(last.begin(), recording().stopPosition());
             assertTrue(isZeroBehind(last.begin()));
-            ArchiveRepair.repair(archive);
+            repair(archive);
             copySegments();
         }
     }
@@ -193,7 +193,7 @@ class ArchiveRepairTest {
         final long page = (FRAMES.get(FRAMES.size() - 10).begin() / PAGE - 1) * PAGE;
         open();
         zero(page, PAGE);
-        ArchiveRepair.repair(archive);
+        repair(archive);
         final long stop = recording().stopPosition();
         assertTrue(stop <= page && stop > page - LENGTH_MAX, stop + " at page " + page);
         assertTrue(FRAMES.stream().anyMatch(frame -> frame.next() == stop));
@@ -205,12 +205,12 @@ class ArchiveRepairTest {
     void shouldCutOffWhatAPowerCutAfterAnOrderlyStopHasLost() throws IOException {
         final long page = FRAMES.getLast().next() / PAGE * PAGE - PAGE;
         zero(page, (int) (FRAMES.getLast().next() - page));
-        ArchiveRepair.repair(archive);
+        repair(archive);
         assertTrue(recording().stopPosition() <= page);
-        ArchiveRepair.repair(archive);
+        repair(archive);
         copySegments();
         zero(FRAMES.get(FRAMES.size() - 10).begin() / PAGE * PAGE, PAGE);
-        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
+        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> repair(archive)).exit());
     }
 
     @Test
@@ -219,10 +219,10 @@ class ArchiveRepairTest {
         open();
         zero(page, PAGE);
         final List<Path> before = segments();
-        ArchiveRepair.repair(archive);
+        repair(archive);
         assertTrue(recording().stopPosition() <= page);
         assertEquals(before.size() - 2, segments().size());
-        ArchiveRepair.repair(archive);
+        repair(archive);
     }
 
     /** They are computed again. A flipped bit is damage all the same. */
@@ -248,17 +248,17 @@ class ArchiveRepairTest {
     @Test
     void shouldRefuseALostFile() throws IOException {
         Files.delete(archive.resolve("0-" + SEGMENT_LENGTH + ".rec"));
-        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
+        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> repair(archive)).exit());
         open();
         final List<Path> left = segments();
-        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
+        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> repair(archive)).exit());
         assertEquals(left, segments());
     }
 
     @Test
     void shouldEndARecordingThatWasBeingWrittenWhereItsFramesEnd() throws IOException {
         open();
-        ArchiveRepair.repair(archive);
+        repair(archive);
         assertEquals(FRAMES.getLast().next(), recording().stopPosition());
         try (ArchiveCatalog catalog = ArchiveCatalog.open(archive, false)) {
             assertTrue(catalog.isIntact(recording()));
@@ -274,9 +274,9 @@ class ArchiveRepairTest {
             io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder.BLOCK_LENGTH +
             io.aeron.archive.codecs.RecordingDescriptorDecoder.stopPositionEncodingOffset();
         writeLong(archive.resolve("archive.catalog"), stopAt, recording.stopPosition());
-        ArchiveRepair.repair(archive);
+        repair(archive);
         writeLong(archive.resolve("archive.catalog"), stopAt, recording.stopPosition() - 32);
-        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
+        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> repair(archive)).exit());
     }
 
     @Test
@@ -286,7 +286,7 @@ class ArchiveRepairTest {
             io.aeron.archive.codecs.RecordingDescriptorHeaderDecoder.BLOCK_LENGTH +
             io.aeron.archive.codecs.RecordingDescriptorDecoder.startPositionEncodingOffset();
         writeLong(archive.resolve("archive.catalog"), at, FRAMES.get(3).begin());
-        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
+        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> repair(archive)).exit());
     }
 
     /** After a power loss, an unsynced file may have lost its content, or its length as well. */
@@ -299,7 +299,7 @@ class ArchiveRepairTest {
                 file.setLength(0);
                 file.setLength(each);
             }
-            final NodeException damaged = assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive));
+            final NodeException damaged = assertThrows(NodeException.class, () -> repair(archive));
             assertEquals(MemberExit.DAMAGED, damaged.exit());
             assertTrue(damaged.getMessage().contains("--durability process"), damaged.getMessage());
         }
@@ -387,5 +387,10 @@ class ArchiveRepairTest {
             bytes.seek(offset);
             bytes.writeLong(Long.reverseBytes(value));
         }
+    }
+
+    /** As after a clean stop. */
+    private static void repair(final Path folder) {
+        ArchiveRepair.repair(folder, true);
     }
 }
