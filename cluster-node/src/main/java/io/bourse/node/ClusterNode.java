@@ -337,8 +337,9 @@ public final class ClusterNode implements AutoCloseable {
         synchronized (lock) {
             isRunning = !isClosing;
         }
-        housekeeping = Housekeeping.start(options.members().housekeeping(), folder, contexts, driver, view, stuckJoin,
+        housekeeping = new Housekeeping(options.members().housekeeping(), folder, contexts, driver, view, stuckJoin,
             this::onLeftBehind, () -> checkElection(view), this::isFollowing, snapshotRegistry, memory);
+        housekeeping.start();
         backgroundSnapshots.start();
     }
 

@@ -41,7 +41,13 @@ final class Housekeeping implements AutoCloseable {
     private long purgedKeptFrom = KeptSnapshots.NONE;
     private long purgedEvents;
 
-    private Housekeeping(
+    /**
+     * @param stuckJoin     tells when to ask the other members whether they still have the log that this member lacks
+     * @param onLeftBehind  called if they do not
+     * @param checkElection called at each check
+     * @param isFollowing   whether the member has replayed its log, and follows the live one
+     */
+    Housekeeping(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
         final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
         final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry,
@@ -63,23 +69,9 @@ final class Housekeeping implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /**
-     * Starts periodic checks, which run until closed.
-     *
-     * @param stuckJoin     tells when to ask the other members whether they still have the log that this member lacks
-     * @param onLeftBehind  called if they do not
-     * @param checkElection called at each check
-     * @param isFollowing   whether the member has replayed its log, and follows the live one
-     */
-    static Housekeeping start(
-        final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
-        final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
-        final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry,
-        final MemoryMonitor memory) {
-        final Housekeeping housekeeping = new Housekeeping(
-            options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection, isFollowing, registry, memory);
-        housekeeping.thread.start();
-        return housekeeping;
+    /** Starts periodic checks, which run until closed. */
+    void start() {
+        thread.start();
     }
 
     @Override
