@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -164,7 +166,8 @@ public final class ClusterAudit {
             first.read(from, to, (buffer, offset, length, position) -> {
                 counts[0]++;
                 final long begin = position - (length + RecordingReader.FRAME_ALIGNMENT - 1 & -RecordingReader.FRAME_ALIGNMENT);
-                if (different[0] < 0 && !isSame(second, begin, buffer, offset, length)) {
+                final int body = offset + RecordingReader.HEADER_LENGTH;
+                if (different[0] < 0 && !second.carries(begin, buffer, body, length - RecordingReader.HEADER_LENGTH)) {
                     different[0] = begin;
                 }
             });
@@ -177,15 +180,6 @@ public final class ClusterAudit {
             add(pair + " have " + counts[0] + " and " + counts[1] + " frames from " + from + " to " + to);
         } else {
             progress.accept(pair + " are equal, byte for byte, from " + from + " to " + to + " (" + counts[0] + " frames)");
-        }
-    }
-
-    private static boolean isSame(
-        final RecordingReader reader, final long begin, final DirectBuffer buffer, final int offset, final int length) {
-        try {
-            return reader.carries(begin, buffer, offset + RecordingReader.HEADER_LENGTH, length - RecordingReader.HEADER_LENGTH);
-        } catch (final IOException failure) {
-            throw new UncheckedIOException(failure);
         }
     }
 
@@ -215,13 +209,7 @@ public final class ClusterAudit {
 
     /** The member with the most events. Its log contains the commands that caused them. */
     private MemberRecordings reference() {
-        MemberRecordings most = members.getFirst();
-        for (final MemberRecordings member : members) {
-            if (member.eventsEnd() > most.eventsEnd()) {
-                most = member;
-            }
-        }
-        return most;
+        return Collections.max(members, Comparator.comparingLong(MemberRecordings::eventsEnd));
     }
 
     private void replay() throws IOException {
@@ -307,7 +295,7 @@ public final class ClusterAudit {
                 final Range range = member.events().get(i);
                 if (begin >= range.start() && end <= range.end()) {
                     isRecorded = true;
-                    if (!isSame(begin, readers.get(i), buffer, length)) {
+                    if (!readers.get(i).carries(begin, buffer, 0, length)) {
                         isSame = false;
                         add("the log of member " + member.memberId() + " leads to another event at position " + begin +
                             " than it has recorded: event " + EventFrame.eventSequence(buffer, 0) + " of the command at log "
@@ -352,15 +340,6 @@ public final class ClusterAudit {
                 }
             } catch (final IOException failure) {
                 add(failure.getMessage());
-            }
-        }
-
-        private static boolean isSame(
-            final long begin, final RecordingReader reader, final DirectBuffer buffer, final int length) {
-            try {
-                return reader.carries(begin, buffer, 0, length);
-            } catch (final IOException failure) {
-                throw new UncheckedIOException(failure);
             }
         }
 

@@ -10,7 +10,6 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -184,11 +183,7 @@ public final class KeptHistory implements AutoCloseable {
         }
 
         private boolean has(final DirectBuffer buffer, final int offset, final int length, final long begin) {
-            try {
-                return begin >= events.start() && begin < events.end() && reader.carries(begin, buffer, offset, length);
-            } catch (final IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
+            return begin >= events.start() && begin < events.end() && reader.carries(begin, buffer, offset, length);
         }
     }
 

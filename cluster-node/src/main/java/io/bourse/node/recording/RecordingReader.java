@@ -14,6 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
@@ -160,11 +161,14 @@ final class RecordingReader implements AutoCloseable {
         return true;
     }
 
-    /** Whether the frame at a position has exactly this body. */
-    boolean carries(final long position, final DirectBuffer body, final int bodyOffset, final int bodyLength)
-        throws IOException {
-        if (!select(position)) {
-            return false;
+    /** Whether the frame at a position has exactly this body. Frame handlers ask this, so its failure is unchecked. */
+    boolean carries(final long position, final DirectBuffer body, final int bodyOffset, final int bodyLength) {
+        try {
+            if (!select(position)) {
+                return false;
+            }
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
         }
         final int offset = (int) (position - segmentBase);
         if (segment.capacity() - offset < HEADER_LENGTH + bodyLength ||
