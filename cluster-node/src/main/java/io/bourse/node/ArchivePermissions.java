@@ -25,28 +25,9 @@ import io.bourse.config.Principal;
  * replays of other readers end when their subscription is gone.
  */
 final class ArchivePermissions implements AuthorisationService {
-    private final Runnable onRefused;
-
-    /**
-     * @param onRefused called for each refused request
-     */
-    ArchivePermissions(final Runnable onRefused) {
-        this.onRefused = onRefused;
-    }
-
     @Override
-    public boolean isAuthorised(
-        final int protocolId, final int actionId, final Object type, final byte[] encodedPrincipal) {
-        final boolean isAllowed = protocolId == MessageHeaderDecoder.SCHEMA_ID &&
-            isAllowed(Principal.kindOf(encodedPrincipal), actionId);
-        if (!isAllowed) {
-            onRefused.run();
-        }
-        return isAllowed;
-    }
-
-    private static boolean isAllowed(final Principal kind, final int actionId) {
-        return switch (kind) {
+    public boolean isAuthorised(final int protocolId, final int actionId, final Object type, final byte[] encodedPrincipal) {
+        return protocolId == MessageHeaderDecoder.SCHEMA_ID && switch (Principal.kindOf(encodedPrincipal)) {
             case MEMBER -> true;
             case ADMIN -> isReading(actionId) || actionId == StopReplayRequestDecoder.TEMPLATE_ID;
             case GATEWAY, MARKET_DATA, PERSISTENCE -> isReading(actionId);

@@ -11,24 +11,10 @@ import io.bourse.config.Principal;
  * Commands to the exchange are not checked here; the service checks their principal.
  */
 final class ClusterPermissions implements AuthorisationService {
-    private final Runnable onRefused;
-
-    /**
-     * @param onRefused called for each refused request
-     */
-    ClusterPermissions(final Runnable onRefused) {
-        this.onRefused = onRefused;
-    }
-
     @Override
-    public boolean isAuthorised(
-        final int protocolId, final int actionId, final Object type, final byte[] encodedPrincipal) {
-        final boolean isAllowed = protocolId == MessageHeaderDecoder.SCHEMA_ID &&
+    public boolean isAuthorised(final int protocolId, final int actionId, final Object type, final byte[] encodedPrincipal) {
+        return protocolId == MessageHeaderDecoder.SCHEMA_ID &&
             (actionId == AdminRequestDecoder.TEMPLATE_ID || actionId == BackupQueryDecoder.TEMPLATE_ID) &&
             Principal.kindOf(encodedPrincipal) == Principal.ADMIN;
-        if (!isAllowed) {
-            onRefused.run();
-        }
-        return isAllowed;
     }
 }

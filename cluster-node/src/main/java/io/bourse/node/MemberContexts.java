@@ -13,6 +13,7 @@ import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.security.AuthorisationService;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.Principal;
@@ -152,7 +153,7 @@ final class MemberContexts implements AutoCloseable {
             .maxConcurrentRecordings(RECORDINGS_MAX)
             .archiveClientContext(new AeronArchive.Context().credentialsSupplier(credentials).idleStrategy(driver.idleStrategy()))
             .authenticatorSupplier(() -> authenticator("archive", Refusal.ARCHIVE_SESSION))
-            .authorisationServiceSupplier(() -> new ArchivePermissions(counting(Refusal.ARCHIVE_REQUEST)))
+            .authorisationServiceSupplier(() -> counting(Refusal.ARCHIVE_REQUEST, new ArchivePermissions()))
             .errorHandler(errorHandler);
     }
 
@@ -211,7 +212,7 @@ final class MemberContexts implements AutoCloseable {
             .timerServiceSupplier(new PriorityHeapTimerServiceSupplier())
             .authenticatorSupplier(() -> authenticator("ingress", Refusal.INGRESS_SESSION).onlyGatewaysWhile(
                 () -> sessionCount(aeron) > SHARED_SESSIONS_MAX))
-            .authorisationServiceSupplier(() -> new ClusterPermissions(counting(Refusal.CLUSTER_REQUEST)))
+            .authorisationServiceSupplier(() -> counting(Refusal.CLUSTER_REQUEST, new ClusterPermissions()))
             .maxConcurrentSessions(SESSIONS_MAX)
             .sessionTimeoutNs(SESSION_TIMEOUT_NS)
             .leaderHeartbeatIntervalNs(members.leaderHeartbeatIntervalNs())
@@ -323,7 +324,7 @@ final class MemberContexts implements AutoCloseable {
     }
 
     private PrincipalAuthenticator authenticator(final String door, final Refusal refusal) {
-        return new PrincipalAuthenticator(name + " " + door, clusterKey, counting(refusal));
+        return new PrincipalAuthenticator(name + " " + door, clusterKey, () -> securityCounters.increment(refusal));
     }
 
     /** The leader has a counter for each session, also for one that is being opened. */
@@ -331,8 +332,14 @@ final class MemberContexts implements AutoCloseable {
         return Counters.ofType(aeron.countersReader(), AeronCounters.CLUSTER_SESSION_TYPE_ID).count();
     }
 
-    private Runnable counting(final Refusal refusal) {
-        return () -> securityCounters.increment(refusal);
+    private AuthorisationService counting(final Refusal refusal, final AuthorisationService permissions) {
+        return (protocolId, actionId, type, encodedPrincipal) -> {
+            final boolean isAllowed = permissions.isAuthorised(protocolId, actionId, type, encodedPrincipal);
+            if (!isAllowed) {
+                securityCounters.increment(refusal);
+            }
+            return isAllowed;
+        };
     }
 
     private String replicationChannel() {
