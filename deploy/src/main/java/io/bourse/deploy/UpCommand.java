@@ -107,7 +107,9 @@ final class UpCommand implements Callable<Integer> {
         }
         folder.prepare(options.membersFor(folder));
         final AutoCloseable lock = folder.lock();
-        LogSetup.toFolder(folder.log());
+        // Log to the folder, and show only errors on the console. This must precede the first log statement.
+        System.setProperty(Bourse.LOG_FOLDER_PROPERTY, folder.log().toString());
+        System.setProperty(Bourse.LOG_CONFIGURATION_PROPERTY, "bourse-up-logback.xml");
         try {
             Ports.requireFreeHttpPort(options.httpPort());
             if (Servers.endOrphans(folder)) {
