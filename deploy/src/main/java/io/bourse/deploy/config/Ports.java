@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.Optional;
 
 /** Finds free ports on this machine. */
@@ -35,7 +34,7 @@ public final class Ports {
     static final int BINARY_PORT_MAX = 65_535 - FIX_PORT_OFFSET - GATEWAYS_MAX;
     private static final int CONNECT_TIMEOUT_MS = 500;
     private static final int PORTS_USED_PER_MEMBER = 5;
-    private static final InetAddress LOOPBACK = loopback();
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
     private Ports() {
     }
@@ -191,14 +190,6 @@ public final class Ports {
             return true;
         } catch (final IOException e) {
             return false;
-        }
-    }
-
-    private static InetAddress loopback() {
-        try {
-            return InetAddress.getByAddress(new byte[]{127, 0, 0, 1});
-        } catch (final UnknownHostException e) {
-            throw new IllegalStateException(e);
         }
     }
 
