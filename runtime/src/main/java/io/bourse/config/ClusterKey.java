@@ -49,7 +49,7 @@ public final class ClusterKey {
     public static ClusterKey readOrCreate(final Path file) throws IOException {
         final byte[] key = new byte[PrincipalKey.KEY_LENGTH];
         new SecureRandom().nextBytes(key);
-        KeyFile.createIfAbsent(file, HexFormat.of().formatHex(key) + '\n');
+        SecretFile.createIfAbsent(file, (HexFormat.of().formatHex(key) + '\n').getBytes(StandardCharsets.US_ASCII));
         return read(file);
     }
 

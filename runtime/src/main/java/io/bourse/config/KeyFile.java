@@ -1,21 +1,15 @@
 package io.bourse.config;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 
 /**
  * Reads and writes key files, which have one key per line and are accessible to their owner only. Exception messages never
@@ -23,43 +17,14 @@ import java.util.UUID;
  */
 final class KeyFile {
     private static final int LENGTH_MAX = 1_024;
-    private static final Set<PosixFilePermission> FORBIDDEN = EnumSet.of(
-        PosixFilePermission.GROUP_READ, PosixFilePermission.GROUP_WRITE,
-        PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private KeyFile() {
     }
 
     /** Writes a file atomically, accessible to its owner only. Replaces an existing file. */
     static void write(final Path file, final String text) throws IOException {
-        final Path draft = draft(file, text);
+        final Path draft = SecretFile.draft(file, text.getBytes(StandardCharsets.US_ASCII));
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    /** Writes a file atomically, accessible to its owner only, unless it exists. */
-    static void createIfAbsent(final Path file, final String text) throws IOException {
-        if (Files.exists(file)) {
-            return;
-        }
-        final Path draft = draft(file, text);
-        try {
-            Files.createLink(file, draft);
-        } catch (final FileAlreadyExistsException another) {
-            // Another process has created the file at the same time. Use that one.
-            return;
-        } finally {
-            Files.delete(draft);
-        }
-    }
-
-    private static Path draft(final Path file, final String text) throws IOException {
-        final Path draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".new");
-        Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
-            channel.force(true);
-        }
-        return draft;
     }
 
     static List<String> lines(final Path file) {
@@ -68,7 +33,7 @@ final class KeyFile {
                 throw new IllegalArgumentException("key file " + file + " does not exist or is not a file");
             }
             final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-            if (permissions.stream().anyMatch(FORBIDDEN::contains)) {
+            if (permissions.stream().anyMatch(SecretFile.FORBIDDEN::contains)) {
                 throw new IllegalArgumentException("key file " + file + " has permissions " +
                     PosixFilePermissions.toString(permissions) + ", others could use it: chmod 600 " + file);
             }

@@ -1,13 +1,10 @@
 package io.bourse.config;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
@@ -18,7 +15,7 @@ import java.util.UUID;
 public final class SecretFile {
     private static final int LENGTH_MAX = 4096;
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
-    private static final Set<PosixFilePermission> FORBIDDEN = EnumSet.of(
+    static final Set<PosixFilePermission> FORBIDDEN = EnumSet.of(
         PosixFilePermission.GROUP_READ, PosixFilePermission.GROUP_WRITE,
         PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
@@ -51,13 +48,8 @@ public final class SecretFile {
         if (Files.exists(file)) {
             return false;
         }
-        final Path draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".new");
-        Files.createFile(draft, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+        final Path draft = draft(file, content);
         try {
-            try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-                channel.write(ByteBuffer.wrap(content));
-                channel.force(true);
-            }
             Files.createLink(file, draft);
             return true;
         } catch (final FileAlreadyExistsException another) {
@@ -76,6 +68,19 @@ public final class SecretFile {
             return Files.readString(file).replace("\uFEFF", "").lines().findFirst().orElse("").strip();
         } catch (final IOException ex) {
             throw new IllegalArgumentException("cannot read " + file + " as UTF-8 text: " + ex, ex);
+        }
+    }
+
+    /** Writes the content durably into a new file beside {@code file}, accessible to its owner only. A failure leaves none. */
+    static Path draft(final Path file, final byte[] content) throws IOException {
+        final Path draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".new");
+        Files.createFile(draft, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+        try {
+            FileSync.sync(Files.write(draft, content));
+            return draft;
+        } catch (final IOException failure) {
+            Files.deleteIfExists(draft);
+            throw failure;
         }
     }
 }
