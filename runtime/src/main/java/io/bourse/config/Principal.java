@@ -54,15 +54,6 @@ public enum Principal {
         return null;
     }
 
-    /**
-     * Returns the number in a name.
-     *
-     * @param name a valid name, see {@link #kindOf}
-     */
-    public static int numberOf(final byte[] name) {
-        return kindOf(name).numberIn(name);
-    }
-
     /** The number in a name of this kind, or 0 for any other name and for null. */
     public int numberIn(final byte[] name) {
         if (!isKindOf(name)) {

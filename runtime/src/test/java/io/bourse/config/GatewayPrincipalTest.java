@@ -15,9 +15,9 @@ class GatewayPrincipalTest {
     }
 
     @Test
-    void shouldReadTheNumberWithoutKnowingTheKind() {
+    void shouldReadTheNumberOfEveryKind() {
         for (final Principal kind : Principal.values()) {
-            assertEquals(42, Principal.numberOf(kind.named(42).getBytes(StandardCharsets.US_ASCII)));
+            assertEquals(42, kind.numberIn(kind.named(42).getBytes(StandardCharsets.US_ASCII)));
         }
     }
 
