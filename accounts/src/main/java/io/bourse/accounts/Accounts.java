@@ -121,12 +121,9 @@ public final class Accounts {
     /**
      * Marks the end of a restored log. Whatever followed it is lost, but may have reached a wallet: so withdrawals pause, and
      * ids continue above all that were ever given.
+     *
+     * @param others what other modules do about a restore, in the same command
      */
-    public void onRestored(final CommandHeader header, final Row.Restore restore) {
-        onRestored(header, restore, () -> { });
-    }
-
-    /** The same with what other modules do about a restore, in the same command. */
     public void onRestored(final CommandHeader header, final Row.Restore restore, final Runnable others) {
         engine.accounts().compose(header, funds -> {
             begin();

@@ -75,7 +75,7 @@ class AccountsTest {
     void shouldPauseWithdrawalsAndSkipIdsAfterARestore() {
         final long address = fundedAddress();
         ok(new Command.Withdraw(new UUID(3, 1), alice, ASSET, 7, address, false));
-        bench.accounts.onRestored(bench.next(), new Row.Restore(7_000, 50L));
+        bench.accounts.onRestored(bench.next(), new Row.Restore(7_000, 50L), () -> { });
 
         ok(new Command.Withdraw(new UUID(3, 2), alice, ASSET, 20, address, true));
         final long id = bench.result.subjectId;

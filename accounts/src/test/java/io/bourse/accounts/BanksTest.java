@@ -70,7 +70,7 @@ final class BanksTest {
         assertEquals("NOT_CANCELLABLE", bench.run(new Command.CancelWithdrawal(USER, ofCustodian)));
         bench.run(terms("1", 2));
         final long restored = withdraw(11);
-        bench.accounts.onRestored(bench.next(), new Row.Restore(1_000, null));
+        bench.accounts.onRestored(bench.next(), new Row.Restore(1_000, null), () -> { });
 
         assertEquals("NOT_DUE", bench.run(new Command.ExportPayouts(Bench.ASSET, "a")));
         assertEquals("NOT_CANCELLABLE", bench.run(new Command.CancelWithdrawal(USER, restored)));

@@ -63,7 +63,7 @@ class OperatorsTest {
             new Command.ResumeWithdrawals(), new Command.SetControls(true))) {
             ok(new Command.Strictly(tighter));
         }
-        bench.accounts.onRestored(bench.next(), new Row.Restore(7_000, 50L));
+        bench.accounts.onRestored(bench.next(), new Row.Restore(7_000, 50L), () -> { });
         for (final Command.Controlled looser : List.<Command.Controlled>of(new Command.SetLimit(ASSET, 91L, null, null, null),
             new Command.SetLimit(ASSET, 1L, 51L, null, null), new Command.SetLimit(ASSET, null, null, 51L, null), level(1, true),
             new Command.SetLevelLimit(2, ASSET, 11L), new Command.SetLevelLimit(2, ASSET, null),
