@@ -171,13 +171,6 @@ public final class ClusterNode implements AutoCloseable {
             dataDir.resolve("cluster").toFile(), new PrintStream(out, true, StandardCharsets.UTF_8));
     }
 
-    /** Whether the member that runs on a data folder, in any process, is the leader. */
-    public static boolean isLeader(final Path dataDir) {
-        final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        return 0 == ClusterTool.isLeader(
-            new PrintStream(out, true, StandardCharsets.UTF_8), dataDir.resolve("cluster").toFile());
-    }
-
     /** Id of this member. */
     public int memberId() {
         return memberId;

@@ -120,7 +120,7 @@ class RecoveryTest {
             final long hash = gateway.stateHash();
             assertTrue(cluster.node(0).snapshot());
             TestCluster.await("snapshot", () -> cluster.node(0).snapshotCount() == 1);
-            assertTrue(ClusterNode.isLeader(cluster.dataDir(0)));
+            assertTrue(TestCluster.isLeader(cluster.dataDir(0)));
 
             cluster.stop(0);
             cluster.startAll();

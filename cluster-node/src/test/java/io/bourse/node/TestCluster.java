@@ -2,6 +2,7 @@ package io.bourse.node;
 
 import io.aeron.CommonContext;
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ClusterTool;
 import io.bourse.client.AeronConnection;
 import io.bourse.client.PrincipalCredentials;
 import io.bourse.config.ClusterEndpoints;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Assertions;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -271,5 +274,10 @@ public final class TestCluster implements AutoCloseable {
         for (int i = 0; i < nodes.length; i++) {
             IoUtil.delete(new File(aeronDir(i)), true);
         }
+    }
+
+    /** Whether the member that runs on a data folder, in any process, is the leader. */
+    public static boolean isLeader(final Path dataDir) {
+        return 0 == ClusterTool.isLeader(new PrintStream(OutputStream.nullOutputStream()), dataDir.resolve("cluster").toFile());
     }
 }

@@ -5,6 +5,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.node.ClusterNode;
+import io.bourse.node.TestCluster;
 import io.bourse.node.election.HandoverOutcome;
 import io.bourse.node.election.HandoverToggle;
 import io.bourse.testing.FreePorts;
@@ -114,7 +115,7 @@ public final class MemberProcesses implements AutoCloseable {
     /** Returns the member that reports itself as leader, or -1. */
     int leader() {
         for (int i = 0; i < processes.length; i++) {
-            if (processes[i] != null && processes[i].isAlive() && ClusterNode.isLeader(dataDir(i))) {
+            if (processes[i] != null && processes[i].isAlive() && TestCluster.isLeader(dataDir(i))) {
                 return i;
             }
         }
