@@ -90,7 +90,7 @@ public final class LogReplay implements StateAuditListener {
         audit = new StateAudit(NO_MEMBER, memberCount, auditInterval, engine, events, this);
     }
 
-    /** A replay whose only result is its state, for {@link #completeSnapshot}. */
+    /** A replay whose only results are its state and its positions, as for {@link #completeSnapshot}. */
     public static LogReplay forSnapshot() {
         // Reports change no state, so it accepts those of as many members as an audit can tell apart.
         return new LogReplay(Long.SIZE, Long.MAX_VALUE, new StateOnly());

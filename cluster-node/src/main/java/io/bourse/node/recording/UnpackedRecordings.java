@@ -5,7 +5,6 @@ import io.bourse.node.recording.MemberRecordings.Snapshot;
 import io.bourse.service.LogReplay;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.UnpackedEvent;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.MutableBoolean;
 
 import java.io.IOException;
@@ -43,7 +42,7 @@ public final class UnpackedRecordings {
      * Whether a member can start without executing a command: it has a snapshot, and neither an event nor a command follows it.
      * Commands of that format had other effects than they have now.
      */
-    public static boolean endWithSnapshot(final Path folder, final int memberCount) throws IOException {
+    public static boolean endWithSnapshot(final Path folder) throws IOException {
         if (!ArchiveCatalog.exists(folder.resolve("archive"))) {
             return false;
         }
@@ -52,7 +51,7 @@ public final class UnpackedRecordings {
             return false;
         }
         final Snapshot snapshot = member.snapshots().getLast();
-        final LogReplay replay = new LogReplay(memberCount, Long.MAX_VALUE, new Silence());
+        final LogReplay replay = LogReplay.forSnapshot();
         replay.load(member.messages(snapshot));
         final long eventPosition = replay.eventPosition();
         final Range log = member.log();
@@ -65,23 +64,5 @@ public final class UnpackedRecordings {
             }
         }
         return replay.eventPosition() == eventPosition;
-    }
-
-    /** The position of the replay shows whether there were events. */
-    private static final class Silence implements LogReplay.Listener {
-        @Override
-        public void onEvents(final DirectBuffer buffer, final int length, final long begin, final long end) {
-            // Not needed.
-        }
-
-        @Override
-        public void onSnapshot(final long logPosition, final long stateHash) {
-            // Not needed.
-        }
-
-        @Override
-        public void onDifference(final String what) {
-            // The hashes of that format are not compared.
-        }
     }
 }

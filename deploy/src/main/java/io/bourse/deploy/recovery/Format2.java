@@ -57,7 +57,7 @@ public final class Format2 {
         for (int member = 0; member < members; member++) {
             progress.step("data of Bourse 0.4.0: checking member " + member);
             try {
-                if (!UnpackedRecordings.endWithSnapshot(folder.member(member), members)) {
+                if (!UnpackedRecordings.endWithSnapshot(folder.member(member))) {
                     throw new StartupException(STEPS.formatted(
                         folder.root(), member, quoted(folder.root()), Ports.freeTcpPort(0)));
                 }
