@@ -50,7 +50,8 @@ public final class LogReplay implements StateAuditListener {
         }
 
         /** Called where the members have taken a snapshot. */
-        void onSnapshot(long logPosition, long stateHash);
+        default void onSnapshot(final long logPosition, final long stateHash) {
+        }
 
         /** Called if members have reported a state that differs from the replayed one. */
         void onDifference(String what);
@@ -326,11 +327,6 @@ public final class LogReplay implements StateAuditListener {
         @Override
         public boolean hashesSnapshots() {
             return false;
-        }
-
-        @Override
-        public void onSnapshot(final long logPosition, final long stateHash) {
-            throw new IllegalStateException("no snapshot is hashed");
         }
 
         @Override

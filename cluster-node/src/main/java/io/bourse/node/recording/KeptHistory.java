@@ -209,11 +209,6 @@ public final class KeptHistory implements AutoCloseable {
         }
 
         @Override
-        public void onSnapshot(final long logPosition, final long stateHash) {
-            throw new IllegalStateException("no snapshot is hashed");
-        }
-
-        @Override
         public void onDifference(final String what) {
             // Members that have executed the other history report its hashes. Their events show the same difference.
         }

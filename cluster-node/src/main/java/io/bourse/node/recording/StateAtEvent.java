@@ -182,11 +182,6 @@ public final class StateAtEvent {
         }
 
         @Override
-        public void onSnapshot(final long logPosition, final long stateHash) {
-            // Not compared.
-        }
-
-        @Override
         public void onDifference(final String what) {
             throw new NodeException(
                 "replaying the log gives a different state than the members reported; run ./bourse check members: " +
