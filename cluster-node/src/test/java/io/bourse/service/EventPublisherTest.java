@@ -203,7 +203,7 @@ class EventPublisherTest {
         }
         engine.newOrderList(header, list);
         begin(1);
-        engine.resetProtection(header, 9, 1_000, 0, 0);
+        engine.resetProtection(header, 9, 1_000, 0, 0, 0);
         begin(1);
         final MassQuoteRequest quotes = new MassQuoteRequest();
         quotes.quoteSetId = 9;

@@ -409,15 +409,6 @@ public final class Engine {
      * @param windowNs   length of the window, 1 ns to 1 h
      * @param maxLots    traded quantity per window that triggers the protection, lots; 0: no limit
      * @param maxFills   number of fills per window that triggers the protection; 0: no limit
-     */
-    public void resetProtection(
-        final CommandHeader header, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills) {
-        resetProtection(header, quoteSetId, windowNs, maxLots, maxFills, 0);
-    }
-
-    /**
-     * The same with a limit on the change of position.
-     *
      * @param maxNetLots difference between the lots bought and sold per window that triggers the protection; 0: no limit
      */
     public void resetProtection(

@@ -218,7 +218,7 @@ class EngineAllocationTest {
     /** Quotes two markets around the request's price and occasionally resets the protection. */
     private void quote(final long account) {
         if (below(3) == 0) {
-            engine.resetProtection(next(account), 1, 1_000, 0, 2);
+            engine.resetProtection(next(account), 1, 1_000, 0, 2, 0);
         }
         quotes.quoteSetId = 1;
         quotes.count = 2;

@@ -50,7 +50,7 @@ final class Crowd {
         quote.askPriceTicks = Math.round(trueTicks * (1 + spread));
         quote.bidQuantityLots = depthLots;
         quote.askQuantityLots = depthLots;
-        venue.require(Venue.MAKER, it -> venue.engine.resetProtection(it, 1, Venue.SECOND_NS, 0, 0));
+        venue.require(Venue.MAKER, it -> venue.engine.resetProtection(it, 1, Venue.SECOND_NS, 0, 0, 0));
         venue.require(Venue.MAKER, it -> venue.engine.massQuote(it, request));
     }
 
