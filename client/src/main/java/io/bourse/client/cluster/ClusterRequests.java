@@ -14,6 +14,7 @@ import io.bourse.schema.DepositEncoder;
 import io.bourse.schema.DepositPlayMoneyEncoder;
 import io.bourse.schema.EndSessionEncoder;
 import io.bourse.schema.ExchangeKind;
+import io.bourse.schema.Id128Encoder;
 import io.bourse.schema.Limit;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Sends requests to the cluster; may be used from any thread. Each future completes once within the deadline: with the
@@ -98,11 +100,8 @@ public final class ClusterRequests {
     public CompletableFuture<Outcome> newOrder(
         final long accountId, final int instrumentId, final Side side, final NewOrder order) {
         final Text id = Text.clientOrderId(order.clientOrderId());
-        return command(NewOrderEncoder.BLOCK_LENGTH + order.labelsLength(), (buffer, correlationId) -> {
-            final NewOrderEncoder message = new NewOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            order.encode(id, instrumentId, side, message);
-        });
+        return command(accountId, NewOrderEncoder.BLOCK_LENGTH + order.labelsLength(), new NewOrderEncoder()::wrapAndApplyHeader,
+            message -> order.encode(id, instrumentId, side, message));
     }
 
     /**
@@ -115,45 +114,33 @@ public final class ClusterRequests {
         final long accountId, final int instrumentId, final OrderListType type, final String clientListId,
         final List<ListedOrder> orders) {
         final NewOrderList list = new NewOrderList(instrumentId, type, clientListId, orders);
-        return command(NewOrderListEncoder.BLOCK_LENGTH + list.labelsLength(), (buffer, correlationId) -> {
-            final NewOrderListEncoder message =
-                new NewOrderListEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            list.encode(message);
-        });
+        return command(accountId, NewOrderListEncoder.BLOCK_LENGTH + list.labelsLength(),
+            new NewOrderListEncoder()::wrapAndApplyHeader, list::encode);
     }
 
     /** Cancels the open orders of a list. */
     public CompletableFuture<Outcome> cancelOrderList(final long accountId, final long orderListId) {
-        return command(RequestKind.CANCEL, CancelOrderListEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final CancelOrderListEncoder message =
-                new CancelOrderListEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.orderListId(orderListId);
-        });
+        return command(accountId, RequestKind.CANCEL, CancelOrderListEncoder.BLOCK_LENGTH,
+            new CancelOrderListEncoder()::wrapAndApplyHeader, message -> message.orderListId(orderListId));
     }
 
     /** Cancels an order by order id, or by client order id if {@code orderId} is 0. */
     public CompletableFuture<Outcome> cancelOrder(final long accountId, final long orderId, final String clientOrderId) {
         final Text id = Text.clientOrderId(clientOrderId);
-        return command(RequestKind.CANCEL, CancelOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final CancelOrderEncoder message =
-                new CancelOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            id.encode(message.clientOrderId());
-            message.orderId(orderId);
-        });
+        return command(accountId, RequestKind.CANCEL, CancelOrderEncoder.BLOCK_LENGTH,
+            new CancelOrderEncoder()::wrapAndApplyHeader, message -> {
+                id.encode(message.clientOrderId());
+                message.orderId(orderId);
+            });
     }
 
     /** Cancels an order unless it has traded. */
     public CompletableFuture<Outcome> cancelUnfilledOrder(final long accountId, final long orderId) {
-        return command(RequestKind.CANCEL, CancelUnfilledOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final CancelUnfilledOrderEncoder message =
-                new CancelUnfilledOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            Text.clientOrderId("").encode(message.clientOrderId());
-            message.orderId(orderId);
-        });
+        return command(accountId, RequestKind.CANCEL, CancelUnfilledOrderEncoder.BLOCK_LENGTH,
+            new CancelUnfilledOrderEncoder()::wrapAndApplyHeader, message -> {
+                Text.clientOrderId("").encode(message.clientOrderId());
+                message.orderId(orderId);
+            });
     }
 
     /**
@@ -165,32 +152,27 @@ public final class ClusterRequests {
         final NewOrder order) {
         final Text originalId = Text.clientOrderId(originalClientOrderId);
         final Text id = Text.clientOrderId(order.clientOrderId());
-        return command(ReplaceOrderEncoder.BLOCK_LENGTH + order.labelsLength(), (buffer, correlationId) -> {
-            final ReplaceOrderEncoder message =
-                new ReplaceOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            originalId.encode(message.originalClientOrderId());
-            id.encode(message.clientOrderId());
-            message.originalOrderId(originalOrderId).priceTicks(order.priceTicks()).quantityLots(order.quantityLots())
-                .orderType(order.type()).timeInForce(order.timeInForce()).quoteAmount(order.quoteAmount())
-                .stopPriceTicks(order.stopPriceTicks()).displayLots(order.displayLots()).expireTimeNs(order.expireTimeNs())
-                .sessionId(order.sessionId()).trailingDeltaBasisPoints(order.trailingDeltaBasisPoints())
-                .selfTradePrevention(order.selfTradePrevention())
-                .cancelOnDisconnect((short) (order.cancelOnDisconnect() ? 1 : 0)).mode((short) mode)
-                .minimumLots(order.entry().minimumLots()).pegOffsetLevels(order.entry().pegOffsetLevels())
-                .pricing(order.entry().pricing());
-            NewOrder.appendLabels(List.of(order), buffer, message.offset());
-        });
+        return command(accountId, ReplaceOrderEncoder.BLOCK_LENGTH + order.labelsLength(),
+            new ReplaceOrderEncoder()::wrapAndApplyHeader, message -> {
+                originalId.encode(message.originalClientOrderId());
+                id.encode(message.clientOrderId());
+                message.originalOrderId(originalOrderId).priceTicks(order.priceTicks()).quantityLots(order.quantityLots())
+                    .orderType(order.type()).timeInForce(order.timeInForce()).quoteAmount(order.quoteAmount())
+                    .stopPriceTicks(order.stopPriceTicks()).displayLots(order.displayLots()).expireTimeNs(order.expireTimeNs())
+                    .sessionId(order.sessionId()).trailingDeltaBasisPoints(order.trailingDeltaBasisPoints())
+                    .selfTradePrevention(order.selfTradePrevention())
+                    .cancelOnDisconnect((short) (order.cancelOnDisconnect() ? 1 : 0)).mode((short) mode)
+                    .minimumLots(order.entry().minimumLots()).pegOffsetLevels(order.entry().pegOffsetLevels())
+                    .pricing(order.entry().pricing());
+                NewOrder.appendLabels(List.of(order), message.buffer(), message.offset());
+            });
     }
 
     /** Changes the limit price and the total quantity of a resting order, which is identified as in {@link #cancelOrder}. */
     public CompletableFuture<Outcome> amendOrder(
         final long accountId, final long orderId, final String clientOrderId, final long priceTicks, final long quantityLots) {
         final Text id = Text.clientOrderId(clientOrderId);
-        return command(AmendOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final AmendOrderEncoder message =
-                new AmendOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
+        return command(accountId, AmendOrderEncoder.BLOCK_LENGTH, new AmendOrderEncoder()::wrapAndApplyHeader, message -> {
             id.encode(message.clientOrderId());
             message.orderId(orderId).priceTicks(priceTicks).quantityLots(quantityLots);
         });
@@ -200,13 +182,11 @@ public final class ClusterRequests {
     public CompletableFuture<Outcome> amendAndRenameOrder(
         final long accountId, final long orderId, final long priceTicks, final long quantityLots, final String newClientOrderId) {
         final Text newId = Text.clientOrderId(newClientOrderId);
-        return command(AmendAndRenameOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final AmendAndRenameOrderEncoder message =
-                new AmendAndRenameOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            Text.clientOrderId("").encode(message.clientOrderId());
-            newId.encode(message.orderId(orderId).priceTicks(priceTicks).quantityLots(quantityLots).newClientOrderId());
-        });
+        return command(accountId, AmendAndRenameOrderEncoder.BLOCK_LENGTH, new AmendAndRenameOrderEncoder()::wrapAndApplyHeader,
+            message -> {
+                Text.clientOrderId("").encode(message.clientOrderId());
+                newId.encode(message.orderId(orderId).priceTicks(priceTicks).quantityLots(quantityLots).newClientOrderId());
+            });
     }
 
     /**
@@ -219,44 +199,29 @@ public final class ClusterRequests {
      */
     public CompletableFuture<Outcome> cancelAll(
         final long accountId, final int instrumentId, final Side side, final long sessionId) {
-        return command(RequestKind.CANCEL, CancelAllEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final CancelAllEncoder message =
-                new CancelAllEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.instrumentId(instrumentId).sessionId(sessionId).side(side == null ? Side.NULL_VAL : side);
-        });
+        return command(accountId, RequestKind.CANCEL, CancelAllEncoder.BLOCK_LENGTH, new CancelAllEncoder()::wrapAndApplyHeader,
+            message -> message.instrumentId(instrumentId).sessionId(sessionId).side(side == null ? Side.NULL_VAL : side));
     }
 
     /** Cancels the cancel-on-disconnect orders of a session. */
     public CompletableFuture<Outcome> endSession(final long accountId, final long sessionId) {
-        return command(RequestKind.CANCEL, EndSessionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final EndSessionEncoder message =
-                new EndSessionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.sessionId(sessionId);
-        });
+        return command(accountId, RequestKind.CANCEL, EndSessionEncoder.BLOCK_LENGTH, new EndSessionEncoder()::wrapAndApplyHeader,
+            message -> message.sessionId(sessionId));
     }
 
     /**
      * Starts a timer that cancels all orders of the account unless this method is called again in time; 0 stops the timer.
      */
     public CompletableFuture<Outcome> setDeadManTimer(final long accountId, final long timeoutNs) {
-        return command(SetDeadManTimerEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetDeadManTimerEncoder message =
-                new SetDeadManTimerEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.timeoutNs(timeoutNs);
-        });
+        return command(accountId, SetDeadManTimerEncoder.BLOCK_LENGTH, new SetDeadManTimerEncoder()::wrapAndApplyHeader,
+            message -> message.timeoutNs(timeoutNs));
     }
 
     /** Transfers money to another account. Idempotent, like a deposit. */
     public CompletableFuture<Outcome> transfer(
         final long accountId, final long toAccountId, final int assetId, final long amount, final UUID idempotencyId) {
-        return command(TransferEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final TransferEncoder message = new TransferEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.idempotencyId().high(idempotencyId.getMostSignificantBits())
-                .low(idempotencyId.getLeastSignificantBits());
+        return command(accountId, TransferEncoder.BLOCK_LENGTH, new TransferEncoder()::wrapAndApplyHeader, message -> {
+            encode(idempotencyId, message.idempotencyId());
             message.toAccountId(toAccountId).amount(amount).assetId(assetId);
         });
     }
@@ -264,11 +229,8 @@ public final class ClusterRequests {
     /** Deposits an amount in minor units. A repeated id has no further effect and gets the same response. */
     public CompletableFuture<Outcome> deposit(
         final long accountId, final int assetId, final long amount, final UUID idempotencyId) {
-        return command(DepositEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final DepositEncoder message = new DepositEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.idempotencyId().high(idempotencyId.getMostSignificantBits())
-                .low(idempotencyId.getLeastSignificantBits());
+        return command(accountId, DepositEncoder.BLOCK_LENGTH, new DepositEncoder()::wrapAndApplyHeader, message -> {
+            encode(idempotencyId, message.idempotencyId());
             message.amount(amount).assetId(assetId);
         });
     }
@@ -276,27 +238,21 @@ public final class ClusterRequests {
     /** Deposits play money; a real exchange responds with WRONG_EXCHANGE_KIND. */
     public CompletableFuture<Outcome> depositPlayMoney(
         final long accountId, final int assetId, final long amount, final UUID idempotencyId) {
-        return command(DepositPlayMoneyEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final DepositPlayMoneyEncoder message =
-                new DepositPlayMoneyEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.idempotencyId().high(idempotencyId.getMostSignificantBits())
-                .low(idempotencyId.getLeastSignificantBits());
-            message.amount(amount).assetId(assetId);
-        });
+        return command(accountId, DepositPlayMoneyEncoder.BLOCK_LENGTH, new DepositPlayMoneyEncoder()::wrapAndApplyHeader,
+            message -> {
+                encode(idempotencyId, message.idempotencyId());
+                message.amount(amount).assetId(assetId);
+            });
     }
 
     /** Locks an amount for a withdrawal. With {@code settleAtOnce} the withdrawal is also settled. */
     public CompletableFuture<Outcome> requestWithdrawal(
         final long accountId, final int assetId, final long amount, final UUID idempotencyId, final boolean settleAtOnce) {
-        return command(RequestWithdrawalEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final RequestWithdrawalEncoder message =
-                new RequestWithdrawalEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.idempotencyId().high(idempotencyId.getMostSignificantBits())
-                .low(idempotencyId.getLeastSignificantBits());
-            message.amount(amount).assetId(assetId).settleAtOnce((short) (settleAtOnce ? 1 : 0));
-        });
+        return command(accountId, RequestWithdrawalEncoder.BLOCK_LENGTH, new RequestWithdrawalEncoder()::wrapAndApplyHeader,
+            message -> {
+                encode(idempotencyId, message.idempotencyId());
+                message.amount(amount).assetId(assetId).settleAtOnce((short) (settleAtOnce ? 1 : 0));
+            });
     }
 
     /** Creates an account, or returns the existing one with this external id. */
@@ -306,49 +262,34 @@ public final class ClusterRequests {
 
     /** The same for a sub-account of a master account; 0 for none. */
     public CompletableFuture<Outcome> createAccount(final UUID externalId, final long masterAccountId) {
-        return command(CreateAccountEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final CreateAccountEncoder message =
-                new CreateAccountEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, OPERATOR);
+        return command(OPERATOR, CreateAccountEncoder.BLOCK_LENGTH, new CreateAccountEncoder()::wrapAndApplyHeader, message -> {
             message.masterAccountId(masterAccountId);
-            message.externalId().high(externalId.getMostSignificantBits()).low(externalId.getLeastSignificantBits());
+            encode(externalId, message.externalId());
         });
     }
 
     /** Chooses whether an account pays its fees in the quote asset or in the asset that it receives. */
     public CompletableFuture<Outcome> setFeeAsset(final long accountId, final boolean isInQuote) {
-        return command(SetFeeAssetEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetFeeAssetEncoder message =
-                new SetFeeAssetEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.inQuote((short) (isInQuote ? 1 : 0));
-        });
+        return command(accountId, SetFeeAssetEncoder.BLOCK_LENGTH, new SetFeeAssetEncoder()::wrapAndApplyHeader,
+            message -> message.inQuote((short) (isInQuote ? 1 : 0)));
     }
 
     /** Sets the mode of the account's later orders that name none. */
     public CompletableFuture<Outcome> setSelfTradePrevention(final long accountId, final SelfTradePrevention mode) {
-        return command(SetSelfTradePreventionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetSelfTradePreventionEncoder message =
-                new SetSelfTradePreventionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.mode(mode);
-        });
+        return command(accountId, SetSelfTradePreventionEncoder.BLOCK_LENGTH,
+            new SetSelfTradePreventionEncoder()::wrapAndApplyHeader, message -> message.mode(mode));
     }
 
     /** Marks a request of an account (0: of an operator) as received. The outcome of a repetition is ALREADY_EXECUTED. */
     public CompletableFuture<Outcome> useNonce(final long accountId, final long nonce, final long timestampMs) {
-        return command(UseNonceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final UseNonceEncoder message = new UseNonceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.nonce(nonce).timestampMs(timestampMs);
-        });
+        return command(accountId, UseNonceEncoder.BLOCK_LENGTH, new UseNonceEncoder()::wrapAndApplyHeader,
+            message -> message.nonce(nonce).timestampMs(timestampMs));
     }
 
     /** Queries the balances of an account. */
     public CompletableFuture<Balances> balances(final long accountId) {
-        return query(Balances.class, QueryBalancesEncoder.BLOCK_LENGTH, (buffer, correlationId) ->
-            header(new QueryBalancesEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).header(),
-                correlationId, accountId));
+        return query(accountId, Balances.class, QueryBalancesEncoder.BLOCK_LENGTH,
+            new QueryBalancesEncoder()::wrapAndApplyHeader);
     }
 
     /**
@@ -357,13 +298,11 @@ public final class ClusterRequests {
      */
     public CompletableFuture<OrderPage> openOrder(final long accountId, final long orderId, final String clientOrderId) {
         final Text id = Text.clientOrderId(clientOrderId);
-        return query(OrderPage.class, QueryOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryOrderEncoder message =
-                new QueryOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            id.encode(message.clientOrderId());
-            message.orderId(orderId);
-        });
+        return query(accountId, OrderPage.class, QueryOrderEncoder.BLOCK_LENGTH, new QueryOrderEncoder()::wrapAndApplyHeader,
+            message -> {
+                id.encode(message.clientOrderId());
+                message.orderId(orderId);
+            });
     }
 
     /**
@@ -371,77 +310,56 @@ public final class ClusterRequests {
      * instruments.
      */
     public CompletableFuture<OrderPage> openOrders(final long accountId, final int instrumentId, final long afterOrderId) {
-        return query(OrderPage.class, QueryOpenOrdersEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryOpenOrdersEncoder message =
-                new QueryOpenOrdersEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, accountId);
-            message.afterOrderId(afterOrderId).instrumentId(instrumentId);
-        });
+        return query(accountId, OrderPage.class, QueryOpenOrdersEncoder.BLOCK_LENGTH,
+            new QueryOpenOrdersEncoder()::wrapAndApplyHeader, message -> {
+                message.afterOrderId(afterOrderId).instrumentId(instrumentId);
+            });
     }
 
     /** Operator: queries the totals of an asset, to check that they balance. */
     public CompletableFuture<AssetTotals> assetTotals(final int assetId) {
-        return query(AssetTotals.class, QueryAssetTotalsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryAssetTotalsEncoder message =
-                new QueryAssetTotalsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, OPERATOR);
-            message.assetId(assetId);
-        });
+        return query(OPERATOR, AssetTotals.class, QueryAssetTotalsEncoder.BLOCK_LENGTH,
+            new QueryAssetTotalsEncoder()::wrapAndApplyHeader, message -> message.assetId(assetId));
     }
 
     /** Queries the kind of the exchange. */
     public CompletableFuture<ExchangeKind> exchangeKind() {
-        return query(ExchangeKind.class, QueryExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) ->
-            header(new QueryExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).header(),
-                correlationId, OPERATOR));
+        return query(OPERATOR, ExchangeKind.class, QueryExchangeKindEncoder.BLOCK_LENGTH,
+            new QueryExchangeKindEncoder()::wrapAndApplyHeader);
     }
 
     /** Queries a limit of the engine. */
     public CompletableFuture<LimitState> limit(final Limit limit) {
-        return query(LimitState.class, QueryLimitEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryLimitEncoder message = new QueryLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, OPERATOR);
-            message.which(limit);
-        });
+        return query(OPERATOR, LimitState.class, QueryLimitEncoder.BLOCK_LENGTH, new QueryLimitEncoder()::wrapAndApplyHeader,
+            message -> message.which(limit));
     }
 
     /** Asks whether the price band would refuse a limit now: PRICE_OUTSIDE_BAND, or else OK. */
     public CompletableFuture<ResultCode> checkPrice(final int instrumentId, final long priceTicks) {
-        return query(ResultCode.class, QueryPriceCheckEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryPriceCheckEncoder message =
-                new QueryPriceCheckEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, OPERATOR);
-            message.priceTicks(priceTicks).instrumentId(instrumentId);
-        });
+        return query(OPERATOR, ResultCode.class, QueryPriceCheckEncoder.BLOCK_LENGTH,
+            new QueryPriceCheckEncoder()::wrapAndApplyHeader, message -> {
+                message.priceTicks(priceTicks).instrumentId(instrumentId);
+            });
     }
 
     /** Queries users or custody; the module {@code accounts} encodes it. */
     public CompletableFuture<AccountsReply> queryAccounts(final byte[] find) {
         final int length = QueryAccountsEncoder.BLOCK_LENGTH + QueryAccountsEncoder.findHeaderLength() + find.length;
-        return query(AccountsReply.class, length, (buffer, correlationId) -> {
-            final QueryAccountsEncoder message =
-                new QueryAccountsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, OPERATOR);
-            message.putFind(find, 0, find.length);
-        });
+        return query(OPERATOR, AccountsReply.class, length, new QueryAccountsEncoder()::wrapAndApplyHeader,
+            message -> message.putFind(find, 0, find.length));
     }
 
     /** Changes users or custody. */
     public CompletableFuture<Outcome> changeAccounts(final byte[] command) {
         final int length = AccountsCommandEncoder.BLOCK_LENGTH + AccountsCommandEncoder.commandHeaderLength() + command.length;
-        return command(length, (buffer, correlationId) -> {
-            final AccountsCommandEncoder message =
-                new AccountsCommandEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            header(message.header(), correlationId, OPERATOR);
-            message.putCommand(command, 0, command.length);
-        });
+        return command(OPERATOR, length, new AccountsCommandEncoder()::wrapAndApplyHeader,
+            message -> message.putCommand(command, 0, command.length));
     }
 
     /** Operator: queries a hash of the engine's state. */
     public CompletableFuture<StateHash> stateHash() {
-        return query(StateHash.class, QueryStateHashEncoder.BLOCK_LENGTH, (buffer, correlationId) ->
-            header(new QueryStateHashEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).header(),
-                correlationId, OPERATOR));
+        return query(OPERATOR, StateHash.class, QueryStateHashEncoder.BLOCK_LENGTH,
+            new QueryStateHashEncoder()::wrapAndApplyHeader);
     }
 
     /**
@@ -518,26 +436,47 @@ public final class ClusterRequests {
         return queue.pendingUsage();
     }
 
-    CompletableFuture<Outcome> command(final int blockLength, final RequestQueue.Encoder encoder) {
-        return command(RequestKind.COMMAND, blockLength, encoder);
+    <M> CompletableFuture<Outcome> command(
+        final long accountId, final int length, final Codec<M> codec, final Consumer<M> fields) {
+        return command(accountId, RequestKind.COMMAND, length, codec, fields);
     }
 
-    CompletableFuture<Outcome> command(final RequestKind kind, final int blockLength, final RequestQueue.Encoder encoder) {
+    <M> CompletableFuture<Outcome> command(
+        final long accountId, final RequestKind kind, final int length, final Codec<M> codec, final Consumer<M> fields) {
+        final RequestQueue.Encoder encoder = encoder(accountId, codec, fields);
         final CarriedNonce nonce = CarriedNonce.current();
         if (nonce != null && nonce.isSet()) {
-            return nonce.send(queue, kind, HEADER + blockLength, encoder);
+            return nonce.send(queue, kind, HEADER + length, encoder);
         }
-        return queue.submit(Outcome.class, kind, HEADER + blockLength, encoder);
+        return queue.submit(Outcome.class, kind, HEADER + length, encoder);
     }
 
-    <T> CompletableFuture<T> query(
-        final Class<T> responseType, final int blockLength, final RequestQueue.Encoder encoder) {
-        return queue.submit(responseType, RequestKind.QUERY, HEADER + blockLength, encoder);
+    <T, M> CompletableFuture<T> query(final long accountId, final Class<T> responseType, final int length, final Codec<M> codec) {
+        return query(accountId, responseType, length, codec, _ -> { });
     }
 
-    /** Encodes the header. The agent sets the sequence number later. */
-    void header(final CommandHeaderEncoder header, final long correlationId, final long accountId) {
-        header.inSequence(0).correlationId(correlationId).accountId(accountId).gatewayId(gatewayId).clientSessionId(0);
+    <T, M> CompletableFuture<T> query(
+        final long accountId, final Class<T> responseType, final int length, final Codec<M> codec, final Consumer<M> fields) {
+        return queue.submit(responseType, RequestKind.QUERY, HEADER + length, encoder(accountId, codec, fields));
+    }
+
+    /** Every command and query begins with the same header. The agent sets its sequence number later. */
+    private <M> RequestQueue.Encoder encoder(final long accountId, final Codec<M> codec, final Consumer<M> fields) {
+        return (buffer, correlationId) -> {
+            new CommandHeaderEncoder().wrap(buffer, HEADER)
+                .inSequence(0).correlationId(correlationId).accountId(accountId).gatewayId(gatewayId).clientSessionId(0);
+            fields.accept(codec.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()));
+        };
+    }
+
+    static void encode(final UUID id, final Id128Encoder field) {
+        field.high(id.getMostSignificantBits()).low(id.getLeastSignificantBits());
+    }
+
+    /** The method with which a generated encoder begins its message. */
+    @FunctionalInterface
+    interface Codec<M> {
+        M wrapAndApplyHeader(MutableDirectBuffer buffer, int offset, MessageHeaderEncoder header);
     }
 
     /** Balances of an account, up to date with the given event and report. */

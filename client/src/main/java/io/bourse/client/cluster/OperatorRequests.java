@@ -12,7 +12,6 @@ import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.FinishWithdrawalEncoder;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.Limit;
-import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.RemoveInstrumentEncoder;
 import io.bourse.schema.SetAccountSettingsEncoder;
 import io.bourse.schema.SetFeeRatesEncoder;
@@ -24,6 +23,8 @@ import io.bourse.schema.WithdrawalOutcome;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+
+import static io.bourse.client.cluster.ClusterRequests.OPERATOR;
 
 /** Requests that are reserved for operators. Futures complete as described in {@link ClusterRequests}. */
 public final class OperatorRequests {
@@ -38,51 +39,37 @@ public final class OperatorRequests {
      * way the subject is the code of the kind that it has.
      */
     public CompletableFuture<Outcome> declareExchangeKind(final ExchangeKind kind) {
-        return requests.command(DeclareExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final DeclareExchangeKindEncoder message =
-                new DeclareExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.kind(kind);
-        });
+        return requests.command(OPERATOR, DeclareExchangeKindEncoder.BLOCK_LENGTH,
+            new DeclareExchangeKindEncoder()::wrapAndApplyHeader, message -> message.kind(kind));
     }
 
     /** Settles or rejects a requested withdrawal. */
     public CompletableFuture<Outcome> finishWithdrawal(final long withdrawalId, final WithdrawalOutcome outcome) {
-        return requests.command(FinishWithdrawalEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final FinishWithdrawalEncoder message =
-                new FinishWithdrawalEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.withdrawalId(withdrawalId).outcome(outcome);
-        });
+        return requests.command(OPERATOR, FinishWithdrawalEncoder.BLOCK_LENGTH, new FinishWithdrawalEncoder()::wrapAndApplyHeader,
+            message -> message.withdrawalId(withdrawalId).outcome(outcome));
     }
 
     /** Transfers collected fees to an account. A repeated id of that account has no further effect. */
     public CompletableFuture<Outcome> transferFees(
         final long toAccountId, final int assetId, final long amount, final UUID idempotencyId) {
-        return requests.transfer(ClusterRequests.OPERATOR, toAccountId, assetId, amount, idempotencyId);
+        return requests.transfer(OPERATOR, toAccountId, assetId, amount, idempotencyId);
     }
 
     /** Defines an asset. The symbol has up to 18 characters. */
     public CompletableFuture<Outcome> defineAsset(final String symbol, final int decimals) {
         final Text text = Text.symbol(symbol);
-        return requests.command(DefineAssetEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final DefineAssetEncoder message =
-                new DefineAssetEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            text.encode(message.symbol());
-            message.decimals(decimals);
-        });
+        return requests.command(OPERATOR, DefineAssetEncoder.BLOCK_LENGTH, new DefineAssetEncoder()::wrapAndApplyHeader,
+            message -> {
+                text.encode(message.symbol());
+                message.decimals(decimals);
+            });
     }
 
     /** Defines an instrument. */
     public CompletableFuture<Outcome> defineInstrument(final InstrumentDefinition definition) {
         final Text text = Text.symbol(definition.symbol());
-        return requests.command(DefineInstrumentEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final DefineInstrumentEncoder message =
-                new DefineInstrumentEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            encode(text, definition, message);
-        });
+        return requests.command(OPERATOR, DefineInstrumentEncoder.BLOCK_LENGTH, new DefineInstrumentEncoder()::wrapAndApplyHeader,
+            message -> encode(text, definition, message));
     }
 
     static void encode(final Text text, final InstrumentDefinition definition, final DefineInstrumentEncoder message) {
@@ -104,64 +91,42 @@ public final class OperatorRequests {
 
     /** Changes the state of an instrument. */
     public CompletableFuture<Outcome> setInstrumentState(final int instrumentId, final InstrumentState state) {
-        return requests.command(SetInstrumentStateEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetInstrumentStateEncoder message =
-                new SetInstrumentStateEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.instrumentId(instrumentId).state(state);
-        });
+        return requests.command(OPERATOR, SetInstrumentStateEncoder.BLOCK_LENGTH,
+            new SetInstrumentStateEncoder()::wrapAndApplyHeader, message -> message.instrumentId(instrumentId).state(state));
     }
 
     /** Changes the given rules of an instrument at a time, in ns since the epoch; at once if that time has passed. */
     public CompletableFuture<Outcome> changeInstrument(
         final int instrumentId, final long effectiveNs, final Map<InstrumentRule, Long> rules) {
-        return requests.command(ChangeInstrumentEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final ChangeInstrumentEncoder message =
-                new ChangeInstrumentEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            InstrumentRule.encode(rules, message.instrumentId(instrumentId).effectiveNs(effectiveNs).rules());
-        });
+        return requests.command(OPERATOR, ChangeInstrumentEncoder.BLOCK_LENGTH, new ChangeInstrumentEncoder()::wrapAndApplyHeader,
+            message -> InstrumentRule.encode(rules, message.instrumentId(instrumentId).effectiveNs(effectiveNs).rules()));
     }
 
     /** Changes the maximum price of an instrument and the given rules, at once. */
     public CompletableFuture<Outcome> changeMaxPrice(
         final int instrumentId, final long maxPriceTicks, final Map<InstrumentRule, Long> rules) {
-        return requests.command(ChangeMaxPriceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final ChangeMaxPriceEncoder message =
-                new ChangeMaxPriceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            InstrumentRule.encode(rules, message.instrumentId(instrumentId).maxPriceTicks(maxPriceTicks).rules());
-        });
+        return requests.command(OPERATOR, ChangeMaxPriceEncoder.BLOCK_LENGTH, new ChangeMaxPriceEncoder()::wrapAndApplyHeader,
+            message -> InstrumentRule.encode(rules, message.instrumentId(instrumentId).maxPriceTicks(maxPriceTicks).rules()));
     }
 
     /** Sets the price from which the price band and the price range are measured. */
     public CompletableFuture<Outcome> setReferencePrice(final int instrumentId, final long priceTicks) {
-        return requests.command(SetReferencePriceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetReferencePriceEncoder message =
-                new SetReferencePriceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.instrumentId(instrumentId).priceTicks(priceTicks);
-        });
+        return requests.command(OPERATOR, SetReferencePriceEncoder.BLOCK_LENGTH,
+            new SetReferencePriceEncoder()::wrapAndApplyHeader, message -> {
+                message.instrumentId(instrumentId).priceTicks(priceTicks);
+            });
     }
 
     /** Blocks an account and cancels all its orders, or unblocks it. */
     public CompletableFuture<Outcome> blockAccount(final long accountId, final Block block) {
-        return requests.command(BlockAccountEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final BlockAccountEncoder message =
-                new BlockAccountEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.targetAccountId(accountId).blocked((short) block.ordinal());
-        });
+        return requests.command(OPERATOR, BlockAccountEncoder.BLOCK_LENGTH, new BlockAccountEncoder()::wrapAndApplyHeader,
+            message -> message.targetAccountId(accountId).blocked((short) block.ordinal()));
     }
 
     /** Blocks a session of an account and cancels its orders, or unblocks it. */
     public CompletableFuture<Outcome> blockSession(final long accountId, final long sessionId, final boolean isBlocked) {
-        return requests.command(BlockSessionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final BlockSessionEncoder message =
-                new BlockSessionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.targetAccountId(accountId).sessionId(sessionId).blocked((short) (isBlocked ? 1 : 0));
-        });
+        return requests.command(OPERATOR, BlockSessionEncoder.BLOCK_LENGTH, new BlockSessionEncoder()::wrapAndApplyHeader,
+            message -> message.targetAccountId(accountId).sessionId(sessionId).blocked((short) (isBlocked ? 1 : 0)));
     }
 
     /**
@@ -175,43 +140,30 @@ public final class OperatorRequests {
      */
     public CompletableFuture<Outcome> setAccountSettings(
         final long accountId, final long tradeGroup, final int feeTier, final int maxOpenOrders, final long maxOpenNotional) {
-        return requests.command(SetAccountSettingsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetAccountSettingsEncoder message =
-                new SetAccountSettingsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.targetAccountId(accountId).tradeGroup(tradeGroup).maxOpenNotional(maxOpenNotional)
-                .maxOpenOrders(maxOpenOrders).feeTier(feeTier);
-        });
+        return requests.command(OPERATOR, SetAccountSettingsEncoder.BLOCK_LENGTH,
+            new SetAccountSettingsEncoder()::wrapAndApplyHeader, message -> {
+                message.targetAccountId(accountId).tradeGroup(tradeGroup).maxOpenNotional(maxOpenNotional)
+                    .maxOpenOrders(maxOpenOrders).feeTier(feeTier);
+            });
     }
 
     /** Sets the fees of a fee tier on an instrument, in parts per million. A negative maker fee is a rebate. */
     public CompletableFuture<Outcome> setFeeRates(
         final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
-        return requests.command(SetFeeRatesEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetFeeRatesEncoder message =
-                new SetFeeRatesEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.instrumentId(instrumentId).feeTier(feeTier).makerFeePpm(makerFeePpm).takerFeePpm(takerFeePpm);
-        });
+        return requests.command(OPERATOR, SetFeeRatesEncoder.BLOCK_LENGTH, new SetFeeRatesEncoder()::wrapAndApplyHeader,
+            message -> message.instrumentId(instrumentId).feeTier(feeTier).makerFeePpm(makerFeePpm).takerFeePpm(takerFeePpm));
     }
 
     /** Removes an instrument that has never accepted an order; otherwise INVALID_STATE. */
     public CompletableFuture<Outcome> removeInstrument(final int instrumentId) {
-        return requests.command(RemoveInstrumentEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final RemoveInstrumentEncoder message =
-                new RemoveInstrumentEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.instrumentId(instrumentId);
-        });
+        return requests.command(OPERATOR, RemoveInstrumentEncoder.BLOCK_LENGTH, new RemoveInstrumentEncoder()::wrapAndApplyHeader,
+            message -> message.instrumentId(instrumentId));
     }
 
     /** Sets a limit of the engine. INVALID_SETTING if the value is below 1 or what is in use, or above the maximum. */
     public CompletableFuture<Outcome> setLimit(final Limit limit, final int value) {
-        return requests.command(SetLimitEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final SetLimitEncoder message = new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.which(limit).value(value);
-        });
+        return requests.command(OPERATOR, SetLimitEncoder.BLOCK_LENGTH, new SetLimitEncoder()::wrapAndApplyHeader,
+            message -> message.which(limit).value(value));
     }
 
     /** What an account must not do, in the order of the codes of the schema. */

@@ -13,7 +13,6 @@ import io.bourse.schema.ChangePerpetualTermsEncoder;
 import io.bourse.schema.ControlPerpetualEncoder;
 import io.bourse.schema.DefineInstrumentEncoder;
 import io.bourse.schema.ListPerpetualWithSafeguardsEncoder;
-import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.ObserveIndexWithKeyEncoder;
 import io.bourse.schema.PayFundEncoder;
 import io.bourse.schema.PerpetualAction;
@@ -23,6 +22,8 @@ import io.bourse.schema.QueryPositionsEncoder;
 
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+
+import static io.bourse.client.cluster.ClusterRequests.OPERATOR;
 
 /** The commands and queries of perpetual futures. Their orders are sent like those of spot. */
 public final class PerpetualRequests {
@@ -37,36 +38,32 @@ public final class PerpetualRequests {
         final OperatorRequests.InstrumentDefinition definition, final PerpetualTerms terms,
         final PerpetualSafeguards safeguards) {
         final Text symbol = Text.symbol(definition.symbol());
-        return requests.command(ListPerpetualWithSafeguardsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final var message = new ListPerpetualWithSafeguardsEncoder()
-                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            final int offset = message.offset() + ListPerpetualWithSafeguardsEncoder.definitionEncodingOffset();
-            OperatorRequests.encode(symbol, definition, new DefineInstrumentEncoder().wrap(buffer, offset));
-            terms.encode(message.terms());
-            safeguards.encode(message.safeguards());
-        });
+        return requests.command(OPERATOR, ListPerpetualWithSafeguardsEncoder.BLOCK_LENGTH,
+            new ListPerpetualWithSafeguardsEncoder()::wrapAndApplyHeader, message -> {
+                final int offset = message.offset() + ListPerpetualWithSafeguardsEncoder.definitionEncodingOffset();
+                OperatorRequests.encode(symbol, definition, new DefineInstrumentEncoder().wrap(message.buffer(), offset));
+                terms.encode(message.terms());
+                safeguards.encode(message.safeguards());
+            });
     }
 
     /** Replaces the terms at their time, or at once if that has passed. It cancels an earlier announcement. */
     public CompletableFuture<Outcome> changeTerms(final int instrumentId, final PerpetualControls.Change change) {
-        return requests.command(ChangePerpetualTermsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final var message = new ChangePerpetualTermsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            change.terms().encode(message.terms());
-            change.safeguards().encode(message.safeguards());
-            message.effectiveNs(change.effectiveNs()).instrumentId(instrumentId);
-        });
+        return requests.command(OPERATOR, ChangePerpetualTermsEncoder.BLOCK_LENGTH,
+            new ChangePerpetualTermsEncoder()::wrapAndApplyHeader, message -> {
+                change.terms().encode(message.terms());
+                change.safeguards().encode(message.safeguards());
+                message.effectiveNs(change.effectiveNs()).instrumentId(instrumentId);
+            });
     }
 
     /** Records the price of an index source, from 0 to 7, at a time in ns since the epoch, with the id of the feeder's key. */
     public CompletableFuture<Outcome> observe(
         final int instrumentId, final int source, final long keyId, final long priceTicks, final long timeNs) {
-        return requests.command(ObserveIndexWithKeyEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final var message = new ObserveIndexWithKeyEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.priceTicks(priceTicks).timeNs(timeNs).keyId(keyId).instrumentId(instrumentId).source(source);
-        });
+        return requests.command(OPERATOR, ObserveIndexWithKeyEncoder.BLOCK_LENGTH,
+            new ObserveIndexWithKeyEncoder()::wrapAndApplyHeader, message -> {
+                message.priceTicks(priceTicks).timeNs(timeNs).keyId(keyId).instrumentId(instrumentId).source(source);
+            });
     }
 
     /** Forbids or allows fills that enlarge a position. */
@@ -101,22 +98,16 @@ public final class PerpetualRequests {
 
     /** Pays into an insurance fund from an account, or from the fees for account 0. A negative amount pays out. */
     public CompletableFuture<Outcome> payFund(final int instrumentId, final long accountId, final long amount, final UUID id) {
-        return requests.command(PayFundEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final PayFundEncoder message = new PayFundEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.idempotencyId().high(id.getMostSignificantBits()).low(id.getLeastSignificantBits());
+        return requests.command(OPERATOR, PayFundEncoder.BLOCK_LENGTH, new PayFundEncoder()::wrapAndApplyHeader, message -> {
+            ClusterRequests.encode(id, message.idempotencyId());
             message.otherAccountId(accountId).amount(amount).instrumentId(instrumentId);
         });
     }
 
     /** Changes a futures wallet or the settings of a position. */
     public CompletableFuture<Outcome> change(final long accountId, final MarginChange change) {
-        return requests.command(ChangeMarginEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final ChangeMarginEncoder message = new ChangeMarginEncoder().wrapAndApplyHeader(buffer, 0,
-                new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, accountId);
-            change.encode(message);
-        });
+        return requests.command(accountId, ChangeMarginEncoder.BLOCK_LENGTH, new ChangeMarginEncoder()::wrapAndApplyHeader,
+            change::encode);
     }
 
     /** The futures wallets and positions of an account. The deleveraging quantiles cost the members more work. */
@@ -126,12 +117,8 @@ public final class PerpetualRequests {
 
     /** The same with the course of each position. */
     public CompletableFuture<DetailedAccount> detailedAccount(final long accountId, final boolean withQuantiles) {
-        return requests.query(DetailedAccount.class, QueryPositionsEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryPositionsEncoder message = new QueryPositionsEncoder().wrapAndApplyHeader(buffer, 0,
-                new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, accountId);
-            message.withQuantiles((short) (withQuantiles ? 1 : 0));
-        });
+        return requests.query(accountId, DetailedAccount.class, QueryPositionsEncoder.BLOCK_LENGTH,
+            new QueryPositionsEncoder()::wrapAndApplyHeader, message -> message.withQuantiles((short) (withQuantiles ? 1 : 0)));
     }
 
     /** The terms and the state of a perpetual. */
@@ -141,33 +128,24 @@ public final class PerpetualRequests {
 
     /** The same with its controls. */
     public CompletableFuture<ControlledPerpetual> controlled(final int instrumentId) {
-        return requests.query(ControlledPerpetual.class, QueryPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryPerpetualEncoder message = new QueryPerpetualEncoder().wrapAndApplyHeader(buffer, 0,
-                new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            message.instrumentId(instrumentId);
-        });
+        return requests.query(OPERATOR, ControlledPerpetual.class, QueryPerpetualEncoder.BLOCK_LENGTH,
+            new QueryPerpetualEncoder()::wrapAndApplyHeader, message -> message.instrumentId(instrumentId));
     }
 
     /** The margins that have had a margin call. */
     public CompletableFuture<MarginsAtRisk> atRisk() {
-        return requests.query(MarginsAtRisk.class, QueryAtRiskEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final QueryAtRiskEncoder message = new QueryAtRiskEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-        });
+        return requests.query(OPERATOR, MarginsAtRisk.class, QueryAtRiskEncoder.BLOCK_LENGTH,
+            new QueryAtRiskEncoder()::wrapAndApplyHeader);
     }
 
     private CompletableFuture<Outcome> control(
         final int instrumentId, final PerpetualAction action, final long subject, final long value) {
-        return control(ClusterRequests.OPERATOR, instrumentId, action, subject, value);
+        return control(OPERATOR, instrumentId, action, subject, value);
     }
 
     private CompletableFuture<Outcome> control(
         final long senderId, final int instrumentId, final PerpetualAction action, final long subject, final long value) {
-        return requests.command(ControlPerpetualEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final var message = new ControlPerpetualEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, senderId);
-            message.subject(subject).value(value).instrumentId(instrumentId).action(action);
-        });
+        return requests.command(senderId, ControlPerpetualEncoder.BLOCK_LENGTH, new ControlPerpetualEncoder()::wrapAndApplyHeader,
+            message -> message.subject(subject).value(value).instrumentId(instrumentId).action(action));
     }
 }

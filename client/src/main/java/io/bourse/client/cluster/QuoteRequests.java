@@ -3,7 +3,6 @@ package io.bourse.client.cluster;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.schema.MassQuoteEncoder;
 import io.bourse.schema.MassQuoteEncoder.QuotesEncoder;
-import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryProtectionEncoder;
 import io.bourse.schema.QueryQuotesEncoder;
 import io.bourse.schema.ResetProtectionEncoder;
@@ -28,13 +27,11 @@ public final class QuoteRequests {
         final int groupLength = QuotesEncoder.sbeHeaderSize() + quotes.size() * QuotesEncoder.sbeBlockLength();
         final boolean onlyCancels = quotes.stream().allMatch(quote -> quote.bidLots() == 0 && quote.askLots() == 0);
         final RequestKind kind = onlyCancels ? RequestKind.CANCEL : RequestKind.COMMAND;
-        return requests.command(kind, MassQuoteEncoder.BLOCK_LENGTH + groupLength, (buffer, correlationId) -> {
-            final MassQuoteEncoder message =
-                new MassQuoteEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, accountId);
-            final QuotesEncoder group = message.sessionId(0).quoteSetId(quoteSetId).quotesCount(quotes.size());
-            quotes.forEach(quote -> quote.encode(group.next()));
-        });
+        return requests.command(accountId, kind, MassQuoteEncoder.BLOCK_LENGTH + groupLength,
+            new MassQuoteEncoder()::wrapAndApplyHeader, message -> {
+                final QuotesEncoder group = message.sessionId(0).quoteSetId(quoteSetId).quotesCount(quotes.size());
+                quotes.forEach(quote -> quote.encode(group.next()));
+            });
     }
 
     /** Enables a quote set and sets how much it may trade within a window of up to an hour; 0: no limit. */
@@ -46,29 +43,22 @@ public final class QuoteRequests {
     /** The same with all limits. */
     public CompletableFuture<Outcome> resetProtection(
         final long accountId, final int quoteSetId, final Protections.Limits limits) {
-        return requests.command(limits.blockLength(), (buffer, correlationId) -> {
-            final ResetProtectionEncoder message =
-                new ResetProtectionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, accountId);
-            limits.encode(message.quoteSetId(quoteSetId));
-        });
+        return requests.command(accountId, limits.blockLength(), new ResetProtectionEncoder()::wrapAndApplyHeader,
+            message -> limits.encode(message.quoteSetId(quoteSetId)));
     }
 
     /** Queries the quote sets of an account. */
     public CompletableFuture<Protections> protections(final long accountId) {
-        return requests.query(Protections.class, QueryProtectionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final var message = new QueryProtectionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, accountId);
-        });
+        return requests.query(accountId, Protections.class, QueryProtectionEncoder.BLOCK_LENGTH,
+            new QueryProtectionEncoder()::wrapAndApplyHeader);
     }
 
     /** Like {@link ClusterRequests#openOrders} for the sides of quotes. */
     public CompletableFuture<OrderPage> quotes(final long accountId, final int instrumentId, final long afterOrderId) {
-        return requests.query(OrderPage.class, QueryQuotesEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
-            final var message = new QueryQuotesEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-            requests.header(message.header(), correlationId, accountId);
-            message.afterOrderId(afterOrderId).instrumentId(instrumentId);
-        });
+        return requests.query(accountId, OrderPage.class, QueryQuotesEncoder.BLOCK_LENGTH,
+            new QueryQuotesEncoder()::wrapAndApplyHeader, message -> {
+                message.afterOrderId(afterOrderId).instrumentId(instrumentId);
+            });
     }
 
     /** A two-sided quote. A quantity of 0 cancels the side. */
