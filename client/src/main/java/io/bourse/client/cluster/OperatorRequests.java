@@ -2,14 +2,12 @@ package io.bourse.client.cluster;
 
 import io.bourse.client.InstrumentRule;
 import io.bourse.schema.BlockAccountEncoder;
-import io.bourse.schema.BlockSessionEncoder;
 import io.bourse.schema.ChangeInstrumentEncoder;
 import io.bourse.schema.ChangeMaxPriceEncoder;
 import io.bourse.schema.DeclareExchangeKindEncoder;
 import io.bourse.schema.DefineAssetEncoder;
 import io.bourse.schema.DefineInstrumentEncoder;
 import io.bourse.schema.ExchangeKind;
-import io.bourse.schema.FinishWithdrawalEncoder;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.Limit;
 import io.bourse.schema.RemoveInstrumentEncoder;
@@ -18,10 +16,8 @@ import io.bourse.schema.SetFeeRatesEncoder;
 import io.bourse.schema.SetInstrumentStateEncoder;
 import io.bourse.schema.SetLimitEncoder;
 import io.bourse.schema.SetReferencePriceEncoder;
-import io.bourse.schema.WithdrawalOutcome;
 
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import static io.bourse.client.cluster.ClusterRequests.OPERATOR;
@@ -41,18 +37,6 @@ public final class OperatorRequests {
     public CompletableFuture<Outcome> declareExchangeKind(final ExchangeKind kind) {
         return requests.command(OPERATOR, DeclareExchangeKindEncoder.BLOCK_LENGTH,
             new DeclareExchangeKindEncoder()::wrapAndApplyHeader, message -> message.kind(kind));
-    }
-
-    /** Settles or rejects a requested withdrawal. */
-    public CompletableFuture<Outcome> finishWithdrawal(final long withdrawalId, final WithdrawalOutcome outcome) {
-        return requests.command(OPERATOR, FinishWithdrawalEncoder.BLOCK_LENGTH, new FinishWithdrawalEncoder()::wrapAndApplyHeader,
-            message -> message.withdrawalId(withdrawalId).outcome(outcome));
-    }
-
-    /** Transfers collected fees to an account. A repeated id of that account has no further effect. */
-    public CompletableFuture<Outcome> transferFees(
-        final long toAccountId, final int assetId, final long amount, final UUID idempotencyId) {
-        return requests.transfer(OPERATOR, toAccountId, assetId, amount, idempotencyId);
     }
 
     /** Defines an asset. The symbol has up to 18 characters. */
@@ -121,12 +105,6 @@ public final class OperatorRequests {
     public CompletableFuture<Outcome> blockAccount(final long accountId, final Block block) {
         return requests.command(OPERATOR, BlockAccountEncoder.BLOCK_LENGTH, new BlockAccountEncoder()::wrapAndApplyHeader,
             message -> message.targetAccountId(accountId).blocked((short) block.ordinal()));
-    }
-
-    /** Blocks a session of an account and cancels its orders, or unblocks it. */
-    public CompletableFuture<Outcome> blockSession(final long accountId, final long sessionId, final boolean isBlocked) {
-        return requests.command(OPERATOR, BlockSessionEncoder.BLOCK_LENGTH, new BlockSessionEncoder()::wrapAndApplyHeader,
-            message -> message.targetAccountId(accountId).sessionId(sessionId).blocked((short) (isBlocked ? 1 : 0)));
     }
 
     /**

@@ -76,11 +76,6 @@ public final class PerpetualRequests {
         return control(instrumentId, PerpetualAction.SCHEDULE_DELISTING, timeNs, priceTicks);
     }
 
-    /** Makes each transfer out pay its part of the deficit of a delisted perpetual. */
-    public CompletableFuture<Outcome> shareDeficit(final int instrumentId) {
-        return control(instrumentId, PerpetualAction.SHARE_DEFICIT, 0, 0);
-    }
-
     /** Caps the notional of an account and its family, in minor units. The value 0 lifts the cap. */
     public CompletableFuture<Outcome> limitCustomer(final int instrumentId, final long accountId, final long notionalMax) {
         return control(instrumentId, PerpetualAction.LIMIT_CUSTOMER, accountId, notionalMax);

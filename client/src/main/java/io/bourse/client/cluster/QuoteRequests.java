@@ -34,13 +34,7 @@ public final class QuoteRequests {
             });
     }
 
-    /** Enables a quote set and sets how much it may trade within a window of up to an hour; 0: no limit. */
-    public CompletableFuture<Outcome> resetProtection(
-        final long accountId, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills) {
-        return resetProtection(accountId, quoteSetId, new Protections.Limits(windowNs, maxLots, maxFills, 0));
-    }
-
-    /** The same with all limits. */
+    /** Enables a quote set and sets how much it may trade within a window of up to an hour. */
     public CompletableFuture<Outcome> resetProtection(
         final long accountId, final int quoteSetId, final Protections.Limits limits) {
         return requests.command(accountId, limits.blockLength(), new ResetProtectionEncoder()::wrapAndApplyHeader,
