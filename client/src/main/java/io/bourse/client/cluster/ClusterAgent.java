@@ -34,13 +34,8 @@ public final class ClusterAgent implements AutoCloseable {
 
     /** Creates the agent without connecting. */
     public ClusterAgent(final ClusterAgentConfiguration configuration) {
-        this(configuration, Core.SHARED);
-    }
-
-    /** Creates an agent that spins on a core, if that is dedicated. */
-    public ClusterAgent(final ClusterAgentConfiguration configuration, final Core core) {
         this(configuration.gatewayId(), new AeronTransport(configuration.aeron(), configuration.endpoints(), configuration.key()),
-            configuration.requestDeadlineNs(), core);
+            configuration.requestDeadlineNs(), Core.SHARED);
     }
 
     /** Creates an agent on any transport. {@link ClusterAgentConfiguration} describes the parameters. */
