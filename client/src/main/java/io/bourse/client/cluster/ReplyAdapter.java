@@ -141,19 +141,10 @@ final class ReplyAdapter {
     }
 
     private void onBalances(final BalancesReplyDecoder reply) {
-        final long correlationId = reply.correlationId();
-        final long eventSequence = reply.eventSequence();
-        final var code = reply.resultCode();
-        final long reportNumber = reply.reportNumber();
-        final BalancesReplyDecoder.BalancesDecoder group = reply.balances();
-        final List<Balance> balances = new ArrayList<>(group.count());
-        while (group.hasNext()) {
-            group.next();
-            final long available = group.available();
-            final long locked = group.locked();
-            balances.add(new Balance(group.assetId(), available, locked));
-        }
-        listener.onResponse(correlationId, new Balances(code, eventSequence, reportNumber, List.copyOf(balances)));
+        final List<Balance> balances = new ArrayList<>();
+        reply.balances().forEach(it -> balances.add(new Balance(it.assetId(), it.available(), it.locked())));
+        listener.onResponse(reply.correlationId(),
+            new Balances(reply.resultCode(), reply.eventSequence(), reply.reportNumber(), List.copyOf(balances)));
     }
 
     /** Reads the EngineTime message that may follow a reply; 0 without one. */
@@ -162,19 +153,10 @@ final class ReplyAdapter {
     }
 
     private void onOrders(final OrdersReplyDecoder reply, final int end) {
-        final long correlationId = reply.correlationId();
-        final long eventSequence = reply.eventSequence();
-        final var code = reply.resultCode();
-        final boolean more = reply.more() == 1;
-        final long reportNumber = reply.reportNumber();
-        final OrdersReplyDecoder.OrdersDecoder group = reply.orders();
-        final List<OpenOrder> orders = new ArrayList<>(group.count());
-        while (group.hasNext()) {
-            group.next();
-            orders.add(order(group));
-        }
-        listener.onResponse(correlationId, new OrderPage(
-            code, eventSequence, reportNumber, more, List.copyOf(orders), engineTimeNs(reply.buffer(), reply.limit(), end)));
+        final List<OpenOrder> orders = new ArrayList<>();
+        reply.orders().forEach(it -> orders.add(order(it)));
+        listener.onResponse(reply.correlationId(), new OrderPage(reply.resultCode(), reply.eventSequence(), reply.reportNumber(),
+            reply.more() == 1, List.copyOf(orders), engineTimeNs(reply.buffer(), reply.limit(), end)));
     }
 
     private static OpenOrder order(final OrdersReplyDecoder.OrdersDecoder group) {
