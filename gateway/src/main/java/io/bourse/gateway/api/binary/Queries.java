@@ -20,6 +20,8 @@ import io.bourse.trading.SubscribeDecoder;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Responds to the queries of one connection, one at a time. Runs on its event loop. */
 final class Queries {
@@ -89,17 +91,12 @@ final class Queries {
     private void sendPositions(final long queryId) {
         wantsPositions = true;
         positionUpdates.hold();
-        Futures.account(server.requests(), server.catalogue(), connection.accountId(), false)
-            .whenCompleteAsync((account, failure) -> {
-            if (failure != null) {
-                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
-                return;
-            }
+        respond(queryId, Futures.account(server.requests(), server.catalogue(), connection.accountId(), false), account -> {
             account.wallets().forEach(it -> futures.wallet(queryId, account.eventSequence(), it));
             account.positions().forEach(it -> futures.position(queryId, account.eventSequence(), it));
             endQuery(queryId, account.reportNumber(), account.wallets().size() + account.positions().size(),
                 ResultCode.OK.value());
-        }, responses);
+        });
     }
 
     void openOrders(final long queryId) {
@@ -107,19 +104,16 @@ final class Queries {
             return;
         }
         final List<OrderPage> pages = new ArrayList<>();
-        OpenOrders.read(server.requests(), connection.accountId(), 0, 0, page -> {
+        final CompletableFuture<OrderPage> read = OpenOrders.read(server.requests(), connection.accountId(), 0, 0, page -> {
             pages.add(page);
             return !isClosed;
-        }).whenCompleteAsync((last, failure) -> {
-            if (failure != null) {
-                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
-                return;
-            }
+        });
+        respond(queryId, read, _ -> {
             final OrderSnapshot snapshot = new OrderSnapshot(pages);
             openOrders = new OpenOrderList(
                 queryId, snapshot, server.clients().reports(connection.accountId(), snapshot.firstReport(), connection::wake));
             send();
-        }, responses);
+        });
     }
 
     private void sendOpenOrders() {
@@ -136,14 +130,10 @@ final class Queries {
         if (!beginQuery(queryId)) {
             return;
         }
-        new QuoteRequests(server.requests()).protections(connection.accountId()).whenCompleteAsync((protections, failure) -> {
-            if (failure != null) {
-                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
-                return;
-            }
+        respond(queryId, new QuoteRequests(server.requests()).protections(connection.accountId()), protections -> {
             protections.quoteSets().forEach(set -> responses.protection(queryId, set));
             endQuery(queryId, protections.reportNumber(), protections.quoteSets().size(), ResultCode.OK.value());
-        }, responses);
+        });
     }
 
     void balances(final long queryId) {
@@ -153,15 +143,11 @@ final class Queries {
     }
 
     private void sendBalances(final long queryId) {
-        server.requests().balances(connection.accountId()).whenCompleteAsync((balances, failure) -> {
-            if (failure != null) {
-                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
-                return;
-            }
+        respond(queryId, server.requests().balances(connection.accountId()), balances -> {
             balances.balances().forEach(balance ->
                 responses.balance(queryId, balance, server.catalogue().asset(balance.assetId())));
             endQuery(queryId, balances.reportNumber(), balances.balances().size(), balances.code().value());
-        }, responses);
+        });
     }
 
     void instruments(final long queryId, final boolean arePerpetuals) {
@@ -174,6 +160,17 @@ final class Queries {
                 endQuery(queryId, 0, instruments.size(), ResultCode.OK.value());
             });
         }
+    }
+
+    /** Passes the reply of the members to a response, on the event loop. Without a reply, the query ends with NO_LEADER. */
+    private <T> void respond(final long queryId, final CompletableFuture<T> reply, final Consumer<T> response) {
+        reply.whenCompleteAsync((found, failure) -> {
+            if (failure == null) {
+                response.accept(found);
+            } else {
+                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
+            }
+        }, responses);
     }
 
     /** A gateway that has just started responds only when it knows all assets and instruments. */
