@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 
 /**
  * A field that a route accepts in its query or its JSON body.
@@ -20,6 +21,7 @@ public record Field(String name, Kind kind, Map<String, Field> parts) {
     /** A label in any language. Invisible characters could disguise it. */
     public static final String VISIBLE_NAME = "[^\\p{C}\\p{Zl}\\p{Zp}]{0,64}";
     private static final int INTEGER_LENGTH_MAX = 19;
+    private static final Pattern PLAIN_DECIMAL = Pattern.compile("-?[0-9]+(?:\\.[0-9]+)?");
     private static final Set<Kind> NUMBERS = EnumSet.of(Kind.DECIMAL, Kind.INTEGER, Kind.ID);
 
     /** Format of a value. */
@@ -161,20 +163,9 @@ public record Field(String name, Kind kind, Map<String, Field> parts) {
             throw RequestCode.BAD_NUMBER.error(
                 "The field " + name + " is longer than " + Decimals.MAX_TEXT_LENGTH + " characters.");
         }
-        int points = 0;
-        int digits = 0;
-        for (int i = 0; i < text.length(); i++) {
-            final char c = text.charAt(i);
-            if (c >= '0' && c <= '9') {
-                digits++;
-            } else if (c == '.' && digits > 0 && points == 0 && i < text.length() - 1) {
-                points++;
-            } else if (c != '-' || i != 0) {
-                throw notANumber();
-            }
-        }
-        if (digits == 0) {
-            throw notANumber();
+        if (!PLAIN_DECIMAL.matcher(text).matches()) {
+            throw RequestCode.BAD_NUMBER.error(
+                "The field " + name + " must be a plain decimal number, without exponent or other characters.");
         }
     }
 
@@ -187,11 +178,6 @@ public record Field(String name, Kind kind, Map<String, Field> parts) {
         } catch (final NumberFormatException ex) {
             throw RequestCode.BAD_NUMBER.error("The field " + name + " is too large.");
         }
-    }
-
-    private RequestError notANumber() {
-        return RequestCode.BAD_NUMBER.error(
-            "The field " + name + " must be a plain decimal number, without exponent or other characters.");
     }
 
     RequestError wrongType() {
