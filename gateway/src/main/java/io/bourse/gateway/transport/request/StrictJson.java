@@ -11,7 +11,6 @@ import tools.jackson.core.json.JsonFactory;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,10 +101,7 @@ public final class StrictJson {
      */
     public static String utf8Text(final byte[] utf8) {
         try {
-            return StandardCharsets.UTF_8.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT)
-                .decode(ByteBuffer.wrap(utf8)).toString();
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
         } catch (final CharacterCodingException ex) {
             throw RequestCode.BAD_ENCODING.error("The text is not valid UTF-8.");
         }
@@ -143,13 +139,8 @@ public final class StrictJson {
     }
 
     private static String checked(final String text) {
-        for (int i = 0; i < text.length(); i++) {
-            final char c = text.charAt(i);
-            if (Character.isHighSurrogate(c) && i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1))) {
-                i++;
-            } else if (Character.isSurrogate(c)) {
-                throw RequestCode.BAD_ENCODING.error("A string contains an unpaired surrogate.");
-            }
+        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            throw RequestCode.BAD_ENCODING.error("A string contains an unpaired surrogate.");
         }
         return text;
     }
