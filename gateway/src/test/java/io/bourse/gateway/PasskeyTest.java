@@ -1,5 +1,6 @@
 package io.bourse.gateway;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Response;
 import io.bourse.gateway.business.users.SecondFactors;
@@ -311,7 +312,8 @@ class PasskeyTest {
         final AtomicLong clock = new AtomicLong(1_000);
         exchange.withUsers(users -> assertDoesNotThrow(() -> {
             final PasskeyVerifier verifier = new PasskeyVerifier(users, clock::get);
-            final Users.User user = new Users.User(UUID.randomUUID(), "late", 1, Users.Role.USER, false);
+            final Users.User user =
+                new Users.User(UUID.randomUUID(), "late", 1, Users.Role.USER, false, false, false, 1, 0, Row.Level.FIRST);
             final Map<String, String> response = new SoftwarePasskey(origin)
                 .create(Json.tree(Json.text(verifier.creationOptions(user, List.of()))));
             final byte[] clientData = Base64.getUrlDecoder().decode(response.get("client_data"));

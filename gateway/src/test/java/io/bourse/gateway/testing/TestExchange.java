@@ -111,7 +111,7 @@ public final class TestExchange implements AutoCloseable {
         return withUsers(users -> {
             final UUID userId = UUID.randomUUID();
             users.create(userId, null, null, Users.Role.OPERATOR);
-            final Users.NewKey key = users.apiKeys().createKey(userId);
+            final Users.NewKey key = users.apiKeys().createKey(userId, Users.KeyTerms.ALL, null);
             return client(port).signedBy(key.apiKey(), key.apiSecret());
         });
     }

@@ -243,7 +243,7 @@ public final class Exchange {
         return CompletableFuture.runAsync(() -> {
             while (true) {
                 try {
-                    step.run(new Users(registry, masterKeyFile, Duration.ZERO).masterKeyRotation());
+                    step.run(new Users(registry, masterKeyFile, Duration.ZERO).masterKeyRotation(List.of()));
                     return;
                 } catch (final CompletionException noLeader) {
                     operatorHost.sleep(TimeUnit.MILLISECONDS.toNanos(100));

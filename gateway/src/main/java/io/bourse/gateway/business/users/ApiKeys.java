@@ -37,11 +37,6 @@ public final class ApiKeys {
         this.secrets = secrets;
     }
 
-    /** Creates an API key with all permissions of the user. */
-    public NewKey createKey(final UUID userId) {
-        return createKey(userId, KeyTerms.ALL, null);
-    }
-
     /**
      * Creates an API key for a user. Refused with TOO_MANY if the user has {@link Row.Key#PER_USER_MAX} valid keys.
      *

@@ -91,11 +91,6 @@ public final class Users {
     public record User(
         UUID userId, String username, long accountId, Role role, boolean demo, boolean blocked, boolean tradingBlocked,
         long masterAccountId, int sessionEpoch, Row.Level level) {
-        /** Creates a user that is not blocked and has session epoch 0. */
-        public User(final UUID userId, final String username, final long accountId, final Role role, final boolean demo) {
-            this(userId, username, accountId, role, demo, false, false, accountId, 0,
-                role == Role.USER ? Row.Level.FIRST : null);
-        }
     }
 
     /** Signature algorithm of an API key. */
@@ -199,12 +194,7 @@ public final class Users {
         return new Mailboxes(registry, this, delayMs);
     }
 
-    /** Replacement of the master key. */
-    public MasterKeyRotation masterKeyRotation() {
-        return masterKeyRotation(List.of());
-    }
-
-    /** Replacement of the master key that also rewrites copies of the key file. */
+    /** Replacement of the master key, which also rewrites these copies of the key file. */
     public MasterKeyRotation masterKeyRotation(final List<Path> copies) {
         return new MasterKeyRotation(registry, secrets, copies);
     }

@@ -83,7 +83,8 @@ class UsersTest {
         // A listen key has its day in five digits.
         bench.pass(Duration.between(Instant.EPOCH.plusNanos(bench.nowNs), Instant.parse("2100-01-01T12:00:00Z")));
         create(ALICE, null, null);
-        final Users.ApiKey key = users.apiKeys().key(users.apiKeys().createKey(ALICE).apiKey()).orElseThrow();
+        final Users.ApiKey key =
+            users.apiKeys().key(users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null).apiKey()).orElseThrow();
         final ListenKeys listenKeys = new ListenKeys(users, () -> bench.nowNs / 1_000_000);
         final String kept = listenKeys.create(key);
         bench.pass(day);
@@ -115,8 +116,9 @@ class UsersTest {
     void shouldKeepUsersWithAndWithoutNames() {
         users.create(BOB, null, null, Role.OPERATOR);
 
-        assertEquals(new User(ALICE, "alice", 1, Role.USER, false), create(ALICE, "alice", "secret"));
-        assertEquals(Optional.of(new User(BOB, null, 0, Role.OPERATOR, false)), users.user(BOB));
+        assertEquals(new User(ALICE, "alice", 1, Role.USER, false, false, false, 1, 0, Row.Level.FIRST),
+            create(ALICE, "alice", "secret"));
+        assertEquals(Optional.of(new User(BOB, null, 0, Role.OPERATOR, false, false, false, 0, 0, null)), users.user(BOB));
         assertEquals(Optional.empty(), users.user(new UUID(0, 3)));
     }
 
@@ -124,15 +126,15 @@ class UsersTest {
     @Tag("protocols")
     void shouldKeepSecretsValidThroughARotationOfTheMasterKey() throws Exception {
         create(ALICE, null, null);
-        final Users.NewKey key = users.apiKeys().createKey(ALICE);
+        final Users.NewKey key = users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null);
         final String factor = users.secondFactors().newSecret();
         assertTrue(users.secondFactors().set(ALICE, factor, SecondFactors.code(factor, 60_000), 60_000));
 
-        users.masterKeyRotation().begin();
-        assertThrows(IOException.class, users.masterKeyRotation()::finish, "it does not have the new key");
+        users.masterKeyRotation(List.of()).begin();
+        assertThrows(IOException.class, users.masterKeyRotation(List.of())::finish, "it does not have the new key");
         final Users both = connect(masterKey);
         assertTrue(both.apiKeys().key(key.apiKey()).isPresent());
-        both.masterKeyRotation().finish();
+        both.masterKeyRotation(List.of()).finish();
 
         assertEquals(SecretBox.KEY_LENGTH, Files.size(masterKey));
         assertThrows(IllegalStateException.class, () -> users.apiKeys().key(key.apiKey()), "the previous key");
@@ -192,8 +194,8 @@ class UsersTest {
     @Test
     void shouldKnowAKeyUntilItIsRevoked() {
         final User alice = create(ALICE, "alice", "secret");
-        final NewKey first = users.apiKeys().createKey(ALICE);
-        final NewKey second = users.apiKeys().createKey(ALICE);
+        final NewKey first = users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null);
+        final NewKey second = users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null);
 
         final Users.ApiKey key = users.apiKeys().key(first.apiKey()).orElseThrow();
         assertEquals(alice, key.user());
@@ -238,15 +240,15 @@ class UsersTest {
     void shouldLimitAndRevokeTheKeysOfAUser() {
         create(ALICE, null, null);
         create(BOB, null, null);
-        final NewKey ofBob = users.apiKeys().createKey(BOB);
+        final NewKey ofBob = users.apiKeys().createKey(BOB, Users.KeyTerms.ALL, null);
         for (int i = 0; i < Row.Key.PER_USER_MAX; i++) {
-            users.apiKeys().createKey(ALICE);
+            users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null);
         }
-        assertRefused(Refusal.TOO_MANY, () -> users.apiKeys().createKey(ALICE));
+        assertRefused(Refusal.TOO_MANY, () -> users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null));
         assertEquals(Row.Key.PER_USER_MAX, users.apiKeys().revokeKeys(ALICE));
         assertEquals(0, users.apiKeys().revokeKeys(ALICE));
         assertTrue(users.apiKeys().key(ofBob.apiKey()).isPresent());
-        users.apiKeys().createKey(ALICE);
+        users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null);
     }
 
     @Test
@@ -318,7 +320,7 @@ class UsersTest {
     void shouldNotOpenSecretsThatWereTamperedWithOrMoved() throws Exception {
         create(ALICE, null, null);
         create(BOB, null, null);
-        final NewKey key = users.apiKeys().createKey(ALICE);
+        final NewKey key = users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null);
 
         final Row.Key row = (Row.Key) bench.find(Index.KEY).getFirst();
         final String moved = "A".repeat(22);
@@ -335,7 +337,7 @@ class UsersTest {
     @Test
     void shouldNotOpenSecretsWithAnotherMasterKey() throws Exception {
         create(ALICE, null, null);
-        final NewKey key = users.apiKeys().createKey(ALICE);
+        final NewKey key = users.apiKeys().createKey(ALICE, Users.KeyTerms.ALL, null);
         final Path otherKey = folder.resolve("other.key");
         Users.createMasterKey(otherKey);
         final Users others = connect(otherKey);
