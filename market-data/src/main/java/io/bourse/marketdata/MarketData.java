@@ -33,11 +33,6 @@ public final class MarketData implements AutoCloseable {
         this.runner = runner;
     }
 
-    /** Starts the role as {@link #launch(MarketDataOptions, IntConsumer)} does, and only logs an error if it ends by itself. */
-    public static MarketData launch(final MarketDataOptions options) {
-        return launch(options, exitCode -> LOGGER.error("market data has ended, start it again"));
-    }
-
     /**
      * Starts the role in this process. The cluster and Redis may start later.
      *

@@ -164,7 +164,8 @@ public final class TestExchange implements AutoCloseable {
     /** Starts persistence and market-data. */
     public void startConsumers() throws Exception {
         consumers.push(Persistence.launch(PersistenceOptions.parse(persistenceArguments)));
-        consumers.push(MarketData.launch(MarketDataOptions.parse(marketDataArguments)));
+        consumers.push(MarketData.launch(MarketDataOptions.parse(marketDataArguments),
+            exitCode -> System.err.println("market data has ended with exit code " + exitCode)));
     }
 
     public void stopConsumers() {
