@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -243,7 +244,7 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     }
 
     /** Reads the checkpoint, the instrument definition and what {@code reads} adds, atomically. */
-    private List<?> read(final String symbol, final BatchReads reads) {
+    private List<?> read(final String symbol, final Consumer<RBatch> reads) {
         if (symbol == null || symbol.isEmpty() || symbol.length() > SYMBOL_LENGTH_MAX) {
             throw unknownSymbol(symbol);
         }
@@ -251,7 +252,7 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
             final RBatch batch = redisson.createBatch(ATOMIC);
             batch.getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).getAsync();
             batch.getMap(RedisKeys.INSTRUMENTS, StringCodec.INSTANCE).getAsync(symbol);
-            reads.addTo(batch);
+            reads.accept(batch);
             final BatchResult<?> result = batch.execute();
             return result.getResponses();
         });
@@ -335,11 +336,5 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     }
 
     private record Definition(String json, Instrument instrument) {
-    }
-
-    /** Adds reads to a batch. */
-    @FunctionalInterface
-    private interface BatchReads {
-        void addTo(RBatch batch);
     }
 }

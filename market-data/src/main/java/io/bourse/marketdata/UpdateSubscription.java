@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Subscribes to all streams. Redis does not redeliver lost messages, so the listener is told to start again in three
@@ -69,13 +70,13 @@ final class UpdateSubscription implements PatternStatusListener {
         LOGGER.debug("unsubscribed from {}", pattern);
     }
 
-    private void attempt(final String what, final Step step, final Runnable next) {
+    private void attempt(final String what, final Supplier<CompletableFuture<?>> step, final Runnable next) {
         if (isClosed) {
             return;
         }
         CompletableFuture<?> future;
         try {
-            future = step.begin();
+            future = step.get();
         } catch (final RuntimeException e) {
             future = CompletableFuture.failedFuture(e);
         }
@@ -150,11 +151,5 @@ final class UpdateSubscription implements PatternStatusListener {
         }
         // 18 digits always fit into a long.
         return found < 0 || end == begin || end - begin > 18 ? -1 : Long.parseLong(data, begin, end, 10);
-    }
-
-    /** An asynchronous Redisson operation. */
-    @FunctionalInterface
-    private interface Step {
-        CompletableFuture<?> begin();
     }
 }

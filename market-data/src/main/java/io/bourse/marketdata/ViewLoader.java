@@ -6,6 +6,7 @@ import io.bourse.schema.Side;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Loads the view that {@link ViewWriter} stored. */
 final class ViewLoader {
@@ -74,14 +75,12 @@ final class ViewLoader {
         market.restoreLevel(side, numbers[0], numbers[1]);
     }
 
-    private void forEachMember(final String key, final MemberListener listener) {
+    private void forEachMember(final String key, final Consumer<String> listener) {
         int count = 0;
         Collection<String> page;
         do {
             page = store.members(key, count);
-            for (final String member : page) {
-                listener.onMember(member);
-            }
+            page.forEach(listener);
             count += page.size();
         } while (page.size() == RedisStore.PAGE_SIZE);
     }
@@ -90,11 +89,5 @@ final class ViewLoader {
         if (!view.assets().contains(asset)) {
             throw new MarketDataException("instrument in Redis refers to a missing asset: " + asset);
         }
-    }
-
-    /** Receives the members of a sorted set, in order. */
-    @FunctionalInterface
-    private interface MemberListener {
-        void onMember(String text);
     }
 }
