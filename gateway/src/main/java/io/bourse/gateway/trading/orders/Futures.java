@@ -48,7 +48,6 @@ public final class Futures implements ClusterEventListener {
     private final TransferLimit transferLimit;
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
-    /** It is null until the members have shown that they know these commands. */
     private boolean hasNewMarks;
 
     public Futures(final ClusterRequests cluster, final Catalogue catalogue, final TransferLimit transferLimit) {
