@@ -10,6 +10,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.bourse.node.ScriptedPeers.Canvass;
+import io.bourse.node.ScriptedPeers.Vote;
 import io.bourse.node.ScriptedPeers.VoteRequest;
 import org.agrona.CloseHelper;
 import org.agrona.collections.MutableInteger;
@@ -76,6 +77,9 @@ final class AeronAssumptionsTest {
         final long termId = member.module.nodeStateFile().candidateTerm().candidateTermId();
         peers.await(new VoteRequest(termId));
         peers.vote(FIRST, termId, EMPTY);
+        // This request follows the vote in one stream, so its refusal shows that the vote has arrived.
+        peers.requestVote(termId, EMPTY);
+        peers.await(new Vote(termId, false));
         assertStaysIn(ElectionState.CANDIDATE_BALLOT);
         member.once(module -> module.electionTimeoutNs(0));
         member.repeat("the victory", module -> state(module).name().startsWith("LEADER"));
