@@ -12,29 +12,34 @@ import java.util.stream.Stream;
  * memory does not serve, because it counts the page cache as used, and a member's log soon fills that.
  *
  * @param limit the bytes for all processes of the host or group
- * @param room  the bytes that they can still take before the kernel kills one
+ * @param room  the bytes that they can still take before the kernel kills or throttles one
  */
 public record HostMemory(long limit, long room) {
     /** On a system other than Linux. */
     public static final HostMemory UNKNOWN = new HostMemory(Long.MAX_VALUE, Long.MAX_VALUE);
 
     private static final long KILOBYTE = 1024;
+    /** Version 1 shows a number above this for a group without a limit. */
+    private static final long UNLIMITED = 1L << 62;
 
     /** The names in the two versions of control groups. The kernel cannot reclaim the two kinds of memory. */
     private enum Groups {
-        VERSION_1("sys/fs/cgroup/memory", "\\d+:(.*,)?memory(,.*)?:.*", "memory.limit_in_bytes", "total_rss", "total_shmem"),
-        VERSION_2("sys/fs/cgroup", "0::.*", "memory.max", "anon", "shmem");
+        VERSION_1("sys/fs/cgroup/memory", "\\d+:(.*,)?memory(,.*)?:.*", List.of("memory.limit_in_bytes"),
+            "total_rss", "total_shmem"),
+        VERSION_2("sys/fs/cgroup", "0::.*", List.of("memory.max", "memory.high"), "anon", "shmem");
 
         private final String mount;
         private final String membership;
-        private final String limitFile;
+        private final List<String> limitFiles;
         private final String anonymous;
         private final String shared;
 
-        Groups(final String mount, final String membership, final String limitFile, final String anonymous, final String shared) {
+        Groups(
+            final String mount, final String membership, final List<String> limitFiles, final String anonymous,
+            final String shared) {
             this.mount = mount;
             this.membership = membership;
-            this.limitFile = limitFile;
+            this.limitFiles = limitFiles;
             this.anonymous = anonymous;
             this.shared = shared;
         }
@@ -45,14 +50,17 @@ public record HostMemory(long limit, long room) {
             return lines(root.resolve("proc/self/cgroup")).stream().filter(line -> line.matches(membership))
                 .map(line -> top.resolve(line.split(":", 3)[2].substring(1)))
                 .flatMap(own -> Stream.iterate(own, group -> group.startsWith(top), Path::getParent))
-                .map(this::readGroup).flatMap(Optional::stream);
+                .flatMap(this::readGroup);
         }
 
-        private Optional<HostMemory> readGroup(final Path group) {
+        /** In version 1, the statistics also have the limit of the groups above, which a container does not see. */
+        private Stream<HostMemory> readGroup(final Path group) {
             final List<String> statistics = lines(group.resolve("memory.stat"));
             final long used = number(statistics, anonymous).orElse(0L) + number(statistics, shared).orElse(0L);
-            return lines(group.resolve(limitFile)).stream().filter(line -> line.matches("\\d{1,18}")).findFirst()
-                .map(Long::parseLong).map(limit -> new HostMemory(limit, Math.max(0, limit - used)));
+            final Stream<Long> own = limitFiles.stream().flatMap(file -> lines(group.resolve(file)).stream())
+                .filter(line -> line.matches("\\d{1,18}")).map(Long::parseLong);
+            return Stream.concat(own, number(statistics, "hierarchical_memory_limit").filter(limit -> limit < UNLIMITED).stream())
+                .map(limit -> new HostMemory(limit, Math.max(0, limit - used)));
         }
     }
 

@@ -3,6 +3,8 @@ package io.bourse.node.memory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,10 +42,32 @@ class HostMemoryTest {
         assertEquals(new HostMemory(2 * GIGABYTE, GIGABYTE), HostMemory.read(root));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"pods/member", "pods"})
+    void shouldCountTheLimitAtWhichTheKernelThrottles(final String group) throws IOException {
+        write("proc/self/cgroup", "0::/pods/member\n");
+        write("sys/fs/cgroup/" + group + "/memory.max", 6 * GIGABYTE + "\n");
+        write("sys/fs/cgroup/" + group + "/memory.high", 4 * GIGABYTE + "\n");
+        write("sys/fs/cgroup/" + group + "/memory.stat", "anon " + 7 * GIGABYTE / 2 + "\n");
+
+        assertEquals(new HostMemory(4 * GIGABYTE, GIGABYTE / 2), HostMemory.read(root));
+    }
+
+    @Test
+    void shouldCountTheLimitOfAGroupThatAContainerDoesNotSee() throws IOException {
+        write("proc/self/cgroup", "4:memory:/pods/member\n");
+        write("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
+        write("sys/fs/cgroup/memory/memory.stat",
+            "hierarchical_memory_limit " + 4 * GIGABYTE + "\ntotal_rss " + 7 * GIGABYTE / 2 + "\n");
+
+        assertEquals(new HostMemory(4 * GIGABYTE, GIGABYTE / 2), HostMemory.read(root));
+    }
+
     @Test
     void shouldTakeTheHostWithoutALimit() throws IOException {
         write("proc/self/cgroup", "4:memory:/\n");
         write("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
+        write("sys/fs/cgroup/memory/memory.stat", "hierarchical_memory_limit 9223372036854771712\n");
 
         assertEquals(new HostMemory(16 * GIGABYTE, 8 * GIGABYTE), HostMemory.read(root));
         assertEquals(HostMemory.UNKNOWN, HostMemory.read(root.resolve("another-system")));
