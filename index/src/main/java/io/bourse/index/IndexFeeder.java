@@ -10,7 +10,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.MathContext;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -32,10 +31,8 @@ public final class IndexFeeder implements AutoCloseable {
 
     private final ExecutorService pollers = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<PriceSource, Optional<String>> problems = new ConcurrentHashMap<>();
-    /** The pair that each source has named first. */
-    private final Map<PriceSource, String> symbols = new ConcurrentHashMap<>();
+    private final Map<PriceSource, SourceHistory> histories = new ConcurrentHashMap<>();
     private final Map<PriceSource, Instant> acceptedTimes = new ConcurrentHashMap<>();
-    private final Map<PriceSource, BigDecimal> lastPrices = new ConcurrentHashMap<>();
     private final RestClient exchange;
     private final Duration interval;
 
@@ -114,12 +111,7 @@ public final class IndexFeeder implements AutoCloseable {
     private Optional<String> report(final PriceSource source, final Venue.Reply reply) {
         try {
             final PriceSource.Quotation quotation = source.read(reply);
-            final String symbol = source.symbolIn(reply.body());
-            final String firstSymbol = symbols.computeIfAbsent(source, _ -> symbol);
-            if (!symbol.equals(firstSymbol)) {
-                return Optional.of("its pointer now leads to another pair; select the pair with a step such as [symbol=BTCUSDC]");
-            }
-            warnOfJump(source, quotation.price());
+            histories.computeIfAbsent(source, SourceHistory::new).add(source.symbolIn(reply.body()), quotation);
             final RestClient.Response response = exchange.post("/api/v1/admin/index", Map.of("market", source.market(), "source",
                 source.source(), "price", quotation.price().round(MathContext.DECIMAL64).toPlainString(), "timestamp",
                 quotation.time().toEpochMilli()));
@@ -134,14 +126,6 @@ public final class IndexFeeder implements AutoCloseable {
                     response.text("reason"));
         } catch (final IOException | RuntimeException failure) {
             return problem(failure);
-        }
-    }
-
-    /** The price is sent anyway, because only the members see whether the other sources confirm it. */
-    private void warnOfJump(final PriceSource source, final BigDecimal price) {
-        final BigDecimal last = lastPrices.put(source, price);
-        if (last != null && price.subtract(last).abs().compareTo(last.movePointLeft(1)) > 0) {
-            LOGGER.warn("{} has jumped by more than 10 %, from {} to {}", source, last.toPlainString(), price.toPlainString());
         }
     }
 

@@ -27,16 +27,23 @@ import java.util.stream.IntStream;
  * @param source its place in the source weights of that market, from 1
  * @param url the address
  * @param price the JSON pointer to the price
- * @param time the JSON pointer to the time of the price, or null to use the time of the request
+ * @param time the JSON pointer to the time of the price, or null to use the time of the response
  * @param requestsPerSecond the rate limit of its host, or null
+ * @param frozenAfterSeconds the time without a change of the price after which it no longer counts; null for the default
  */
 record PriceSource(
     String market, int source, String url, String price, String time,
-    @JsonProperty("requests_per_second") Double requestsPerSecond) {
+    @JsonProperty("requests_per_second") Double requestsPerSecond,
+    @JsonProperty("frozen_after_seconds") Integer frozenAfterSeconds) {
     static final Duration AGE_MAX = Duration.ofSeconds(10);
 
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
     private static final double RATE_MIN = 0.2;
+    private static final int FROZEN_SECONDS = 60;
+    /** The time of a source may be that of its response, so it does not prove that the pair still trades. */
+    private static final int FROZEN_SECONDS_WITH_TIME = 600;
+    /** The longest time for which an unchanged price of an index source can count, in seconds. */
+    private static final int FROZEN_SECONDS_MAX = 3_600;
     private static final int NUMBER_MAX = 8;
     private static final int MILLISECOND_DIGITS = 13;
     /** A step of a pointer that selects the element of an array by a field, such as {@code [symbol=BTCUSDC]}. */
@@ -58,6 +65,9 @@ record PriceSource(
         if (requestsPerSecond != null && !(requestsPerSecond >= RATE_MIN)) {
             throw new IllegalArgumentException("requests_per_second must be at least " + RATE_MIN);
         }
+        frozenAfterSeconds =
+            Objects.requireNonNullElse(frozenAfterSeconds, time == null ? FROZEN_SECONDS : FROZEN_SECONDS_WITH_TIME);
+        ClusterOptions.requireRange("frozen_after_seconds", frozenAfterSeconds, 1, FROZEN_SECONDS_MAX, "");
     }
 
     /** The host and port, whose rate limit all its addresses share. */
@@ -68,16 +78,16 @@ record PriceSource(
 
     /** @throws IOException if the reply has no current price */
     Quotation read(final Venue.Reply reply) throws IOException {
-        final Instant asked = reply.asked();
         final JsonNode body = reply.body();
-        final Instant stated = time == null ? asked : time(body);
+        final Instant stated = time == null ? reply.made() : time(body);
         if (stated.isAfter(Instant.now().plus(CLOCK_TOLERANCE))) {
             throw new IOException("its time is in the future; check the clock of this host");
         }
-        if (stated.isBefore(Instant.now().minus(AGE_MAX))) {
+        final Instant earliest = stated.isAfter(reply.made()) ? reply.made() : stated;
+        if (earliest.isBefore(Instant.now().minus(AGE_MAX))) {
             throw new IOException("its price is more than " + AGE_MAX.toSeconds() + " s old");
         }
-        return new Quotation(positive(body, price), stated.isAfter(asked) ? asked : stated);
+        return new Quotation(positive(body, price), earliest);
     }
 
     /** The pair that the response names beside the price, or an empty text. */

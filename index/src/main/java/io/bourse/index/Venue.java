@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -31,6 +33,7 @@ final class Venue {
     private static final Duration BACK_OFF_MAX = Duration.ofMinutes(1);
     /** The longest Retry-After that the index feeder honours. It is the longest ban that Binance documents. */
     private static final Duration RETRY_AFTER_MAX = Duration.ofDays(3);
+    private static final int AGE_DIGITS = 9;
     private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(2);
     /** Bybit responds with 403 at its rate limit, and demands this much silence. */
     private static final Duration FORBIDDEN_PAUSE = Duration.ofMinutes(10);
@@ -48,7 +51,8 @@ final class Venue {
     private long pauseEndNs = nextTurnNs;
     private Duration backOff = FIRST_BACK_OFF;
 
-    record Reply(JsonNode body, Instant asked) {
+    /** @param made when the venue made the response at the latest: the time of the request, unless a cache has kept it */
+    record Reply(JsonNode body, Instant made) {
     }
 
     /** The gap is the shortest time between two requests. */
@@ -88,7 +92,23 @@ final class Venue {
             pause(retryAfter);
             throw limited();
         }
-        return new Reply(body, asked);
+        return new Reply(body, made(response.headers(), asked));
+    }
+
+    /** A cache counts the seconds in Age, and repeats the Date of the venue, which is rounded down (RFC 9111). */
+    private static Instant made(final HttpHeaders headers, final Instant asked) {
+        final Instant byAge = asked.minusSeconds(headers.firstValue("Age").filter(text -> text.matches("[0-9]+"))
+            .map(text -> text.length() > AGE_DIGITS ? Integer.MAX_VALUE : Integer.parseInt(text)).orElse(0));
+        return headers.firstValue("Date").flatMap(Venue::date).map(date -> date.plusSeconds(1)).filter(byAge::isAfter)
+            .orElse(byAge);
+    }
+
+    private static Optional<Instant> date(final String text) {
+        try {
+            return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
+        } catch (final DateTimeParseException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private synchronized Duration takeTurn() {
@@ -117,13 +137,9 @@ final class Venue {
 
     /** The header has seconds or a date. */
     private static Duration retryAfter(final String text) {
-        try {
-            final Duration wait = text.matches("[0-9]{1,18}") ? Duration.ofSeconds(Long.parseLong(text)) :
-                Duration.between(Instant.now(), DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
-            return wait.isNegative() ? Duration.ZERO : shorter(wait, RETRY_AFTER_MAX);
-        } catch (final DateTimeParseException unreadable) {
-            return Duration.ZERO;
-        }
+        final Duration wait = text.matches("[0-9]{1,18}") ? Duration.ofSeconds(Long.parseLong(text)) :
+            date(text).map(end -> Duration.between(Instant.now(), end)).orElse(Duration.ZERO);
+        return wait.isNegative() ? Duration.ZERO : shorter(wait, RETRY_AFTER_MAX);
     }
 
     private static Duration shorter(final Duration one, final Duration other) {

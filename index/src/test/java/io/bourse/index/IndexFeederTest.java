@@ -79,7 +79,7 @@ final class IndexFeederTest {
         servers.add(venue);
         venue.start();
         final PriceSource source =
-            new PriceSource("A_B-PERP", 1, "http://127.0.0.1:" + venue.getAddress().getPort(), pointer, null, null);
+            new PriceSource("A_B-PERP", 1, "http://127.0.0.1:" + venue.getAddress().getPort(), pointer, null, null, null);
         final RestClient exchange = RestClient.anonymous(serve(reports, 200, null, ""));
         try (IndexFeeder _ = new IndexFeeder(List.of(source), exchange, INTERVAL)) {
             asked.acquire(10);
@@ -103,7 +103,7 @@ final class IndexFeederTest {
     }
 
     private static PriceSource source(final int number, final String url, final Double rate) {
-        return new PriceSource("A_B-PERP", number, url, "/p", null, rate);
+        return new PriceSource("A_B-PERP", number, url, "/p", null, rate, null);
     }
 
     private String serve(final Semaphore calls, final int status, final String retryAfter, final String body) throws IOException {

@@ -1,6 +1,7 @@
 package io.bourse.index;
 
 import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,30 @@ final class PriceSourceTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"86400,", "11,/t", "99999999999999999999,"})
+    void shouldLeaveOutAResponseThatACacheHasKept(final String age, final String time) {
+        final String body = "{'p':1,'t':" + System.currentTimeMillis() + "}";
+        assertTrue(assertThrows(IOException.class, () -> fetch(200, body, time, age)).getMessage().contains("10 s old"));
+    }
+
+    @Test
+    void shouldDateAPriceBackByItsAge() throws Exception {
+        assertTrue(fetch(200, "{'p':1}", null, "3").time().isBefore(Instant.now().minusSeconds(3)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({",,60", "/t,,600", ",5,5"})
+    void shouldLeaveOutAFrozenPriceUntilItMoves(final String time, final Integer setting, final int seconds) throws IOException {
+        final SourceHistory history = new SourceHistory(new PriceSource("A_B-PERP", 1, "http://a", "/p", time, null, setting));
+        history.add("", quotation("1", 0));
+        history.add("", quotation("1.0", seconds));
+        assertTrue(assertThrows(IOException.class, () -> history.add("", quotation("1", seconds + 1))).getMessage()
+            .contains("has not changed for " + seconds + " s"));
+        history.add("", quotation("1.01", seconds + 2));
+        history.add("", quotation("1.01", 2 * seconds));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void shouldReadAFileAsEditorsSaveIt(final String encoding) throws IOException {
         assertEquals("[source 1 of A_B-PERP]", read("\uFEFF[\r\n" + SOURCE + "\r\n]\r\n", encoding).toString());
@@ -63,12 +88,22 @@ final class PriceSourceTest {
         assertTrue(message.contains(problem), message);
     }
 
+    private static PriceSource.Quotation quotation(final String price, final int second) {
+        return new PriceSource.Quotation(new BigDecimal(price), Instant.ofEpochSecond(second));
+    }
+
     private List<PriceSource> read(final String text, final String encoding) throws IOException {
         return SourcesFile.read(Files.write(folder.resolve("sources.json"), text.replace('\'', '"').getBytes(encoding)));
     }
 
     private static PriceSource.Quotation fetch(final int status, final String body) throws IOException, InterruptedException {
+        return fetch(status, body, "/t", "0");
+    }
+
+    private static PriceSource.Quotation fetch(final int status, final String body, final String time, final String age)
+        throws IOException, InterruptedException {
         final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
+            call.getResponseHeaders().add("Age", age);
             call.sendResponseHeaders(status, body.length());
             call.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             call.close();
@@ -76,7 +111,7 @@ final class PriceSourceTest {
         server.start();
         try {
             final String url = "http://127.0.0.1:" + server.getAddress().getPort();
-            return new PriceSource("A_B-PERP", 1, url, "/p", "/t", null).read(new Venue(Duration.ZERO).fetch(url));
+            return new PriceSource("A_B-PERP", 1, url, "/p", time, null, null).read(new Venue(Duration.ZERO).fetch(url));
         } finally {
             server.stop(0);
         }

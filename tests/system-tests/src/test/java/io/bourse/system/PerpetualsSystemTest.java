@@ -411,7 +411,8 @@ final class PerpetualsSystemTest {
     private CompletableFuture<ExchangeProcess.CommandResult> feed(final String... urls) throws IOException {
         final JsonNode key = exchange.credentials().path(DemoSetup.FEEDER);
         RestClient.JSON.writeValue(folder.resolve("sources.json").toFile(), IntStream.range(0, urls.length)
-            .mapToObj(i -> Map.of("market", "ETH_USDC-PERP", "source", i + 1, "url", urls[i], "price", "")).toList());
+            .mapToObj(i -> Map.of("market", "ETH_USDC-PERP", "source", i + 1, "url", urls[i], "price", "",
+                "frozen_after_seconds", 3_600)).toList());
         DataFolder.writeAtomically(folder.resolve("secret"), key.path("api_secret").asString(), "rw-------");
         final Path config = Files.writeString(folder.resolve("bourse.conf"), """
             [index]
