@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.bourse.config.ClusterOptions;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An HTTP address that responds with a price in JSON.
@@ -46,11 +48,15 @@ record PriceSource(
     private static final int FROZEN_SECONDS_MAX = 3_600;
     private static final int NUMBER_MAX = 8;
     private static final int MILLISECOND_DIGITS = 13;
-    /** A step of a pointer that selects the element of an array by a field, such as {@code [symbol=BTCUSDC]}. */
+    /** A step of a pointer that selects the element of an array by a field or position, such as {@code [0=tBTCUSD]}. */
     private static final Pattern SELECTOR = Pattern.compile("/\\[([^=\\]]+)=([^\\]]*)]");
     /** The fields in which venues name a pair. */
     private static final List<String> SYMBOL_FIELDS = List.of("symbol", "instId", "product_id", "currency_pair", "pair", "market",
         "instrument_name");
+    /** An entry that is an array begins with its pair, as at Bitfinex. Numbers and times do not match. */
+    private static final Pattern SYMBOL = Pattern.compile("[0-9]*[A-Za-z]{2}.*");
+    /** A shorter name of an asset would also be found in texts that are no symbols. */
+    private static final int ASSET_LENGTH_MIN = 3;
 
     record Quotation(BigDecimal price, Instant time) {
     }
@@ -90,16 +96,46 @@ record PriceSource(
         return new Quotation(positive(body, price), earliest);
     }
 
-    /** The pair that the response names beside the price, or an empty text. */
-    String symbolIn(final JsonNode body) {
+    /**
+     * The pair that the response names beside the price, or an empty text.
+     *
+     * @throws IOException if a position leads to another pair, which may have moved there before the feeder started
+     */
+    String symbolIn(final JsonNode body) throws IOException {
+        final boolean isByPosition = !SELECTOR.matcher(price).find();
         for (JsonPointer at = JsonPointer.compile(resolved(body, price)); at != null; at = at.head()) {
-            final Optional<JsonNode> symbol =
-                SYMBOL_FIELDS.stream().map(body.at(at)::path).filter(JsonNode::isString).findFirst();
+            final JsonNode parent = at.head() == null ? MissingNode.getInstance() : body.at(at.head());
+            final Optional<String> symbol = symbolOf(body.at(at), parent.isArray());
+            if (isByPosition && parent.isArray() && symbol.filter(this::namesBase).isEmpty() &&
+                parent.valueStream().flatMap(entry -> symbolOf(entry, true).stream()).anyMatch(this::namesBase)) {
+                throw anotherPair();
+            }
             if (symbol.isPresent()) {
-                return symbol.get().asString();
+                return symbol.get();
             }
         }
         return "";
+    }
+
+    static IOException anotherPair() {
+        return new IOException(
+            "its pointer leads to another pair; select the pair with a step such as [symbol=BTCUSDC] or [0=tBTCUSD]");
+    }
+
+    /** In an entry of a list, any field can name the pair. */
+    private Optional<String> symbolOf(final JsonNode node, final boolean isEntry) {
+        return texts(SYMBOL_FIELDS.stream().map(node::path)).findFirst()
+            .or(() -> texts(Stream.of(node.path(0))).filter(SYMBOL.asMatchPredicate()).findFirst())
+            .or(() -> texts(node.valueStream()).filter(text -> isEntry && namesBase(text)).findFirst());
+    }
+
+    private boolean namesBase(final String symbol) {
+        final String base = market.split("[_-]")[0];
+        return base.length() >= ASSET_LENGTH_MIN && symbol.toUpperCase(Locale.ROOT).replace("XBT", "BTC").contains(base);
+    }
+
+    private static Stream<String> texts(final Stream<JsonNode> nodes) {
+        return nodes.filter(JsonNode::isString).map(JsonNode::asString);
     }
 
     /** Leaves out the address, which may hold a key. */
@@ -138,7 +174,7 @@ record PriceSource(
         final String before = pointer.substring(0, selector.start());
         final JsonNode array = body.at(before);
         final int position = IntStream.range(0, array.size())
-            .filter(i -> array.path(i).path(selector.group(1)).asString("").equals(selector.group(2))).findFirst().orElse(-1);
+            .filter(i -> array.path(i).at('/' + selector.group(1)).asString("").equals(selector.group(2))).findFirst().orElse(-1);
         return resolved(body, before + '/' + position + pointer.substring(selector.end()));
     }
 

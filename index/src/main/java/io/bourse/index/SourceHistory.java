@@ -24,7 +24,7 @@ final class SourceHistory {
     void add(final String symbol, final PriceSource.Quotation quotation) throws IOException {
         firstSymbol = firstSymbol == null ? symbol : firstSymbol;
         if (!symbol.equals(firstSymbol)) {
-            throw new IOException("its pointer now leads to another pair; select the pair with a step such as [symbol=BTCUSDC]");
+            throw PriceSource.anotherPair();
         }
         if (lastChange == null || lastChange.price().compareTo(quotation.price()) != 0) {
             warnOfJump(quotation.price());

@@ -1,11 +1,13 @@
 package io.bourse.index;
 
 import com.sun.net.httpserver.HttpServer;
+import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -17,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -73,6 +77,29 @@ final class PriceSourceTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"['t%sUSD',%d]|/1/1", "{'i':'%s_USD','p':%d}|/1/p",
+        "{'symbol':'%sUSD','last':['%d']}|/1/last/0"})
+    void shouldNotTakeAPairThatHasMovedToItsPosition(final String entry, final String pointer) throws IOException {
+        final PriceSource source = new PriceSource("BTC_USDC-PERP", 1, "http://a", pointer, null, null, null);
+        final SourceHistory history = new SourceHistory(source);
+        history.add(source.symbolIn(list(entry, "ADA", "BTC", "ETH")), quotation("1", 0));
+
+        final String successor = source.symbolIn(list(entry, "ADA", "ETH"));
+        assertTrue(assertThrows(IOException.class, () -> history.add(successor, quotation("2", 1))).getMessage()
+            .contains("another pair"));
+        assertThrows(IOException.class, () -> source.symbolIn(list(entry, "BTC", "ETH")), "it needs no earlier response");
+    }
+
+    @Test
+    void shouldSelectAnArrayByItsFirstElement() throws IOException {
+        final PriceSource source = new PriceSource("DASH_USDC-PERP", 1, "http://a", "/[0=tDSHUSD]/1", null, null, null);
+        final JsonNode body = list("['t%sUSD',%d]", "DASHX", "ETH", "DSH");
+
+        assertEquals(new BigDecimal(3), source.read(new Venue.Reply(body, Instant.now())).price());
+        assertEquals("tDSHUSD", source.symbolIn(body));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void shouldReadAFileAsEditorsSaveIt(final String encoding) throws IOException {
         assertEquals("[source 1 of A_B-PERP]", read("\uFEFF[\r\n" + SOURCE + "\r\n]\r\n", encoding).toString());
@@ -86,6 +113,12 @@ final class PriceSourceTest {
         final String message = assertThrows(IllegalArgumentException.class, () -> read(text.replace("X", SOURCE), "UTF-8"))
             .getMessage();
         assertTrue(message.contains(problem), message);
+    }
+
+    /** The price of each asset is its place in the list, from 1. */
+    private static JsonNode list(final String entry, final String... assets) {
+        return RestClient.JSON.readTree(IntStream.range(0, assets.length).mapToObj(i -> entry.formatted(assets[i], i + 1))
+            .collect(Collectors.joining(",", "[", "]")).replace('\'', '"'));
     }
 
     private static PriceSource.Quotation quotation(final String price, final int second) {
