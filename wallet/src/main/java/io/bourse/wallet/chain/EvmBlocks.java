@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -76,6 +77,7 @@ final class EvmBlocks {
         }
         final Predicate<String> hasLogs = logged(block.hash());
         final JsonNode traces = isTraced ? traces(block.hash(), transactions.size()) : JsonNodeFactory.instance.arrayNode();
+        Function<String, JsonNode> receipts = null;
         for (int i = 0; i < transactions.size(); i++) {
             final JsonNode transaction = transactions.get(i);
             final String id = transaction.get("hash").asString();
@@ -85,15 +87,34 @@ final class EvmBlocks {
             final long sender = holdings.number(transaction.get("from").asString());
             // The receipt of a deposit that returns after a reorganisation does not depend on the node's index of logs.
             if (!moved.isEmpty() || sender != Transfer.OUTSIDE || hasLogs.test(id) || holdings.hasDeposited(id)) {
-                addExecuted(block, transaction, sender, moved);
+                receipts = receipts == null ? receipts(block.hash()) : receipts;
+                addExecuted(block, transaction, receipts.apply(id), sender, moved);
             }
         }
         return block;
     }
 
-    private void addExecuted(final Block block, final JsonNode transaction, final long sender, final List<Transfer> moved) {
+    /**
+     * The receipts of a block, by transaction. A node finds a single receipt through its index of transactions, which geth keeps
+     * only for about a year, so that serves only for a node that refuses the receipts of a block.
+     */
+    private Function<String, JsonNode> receipts(final String blockHash) {
+        try {
+            final JsonNode all = node.require("eth_getBlockReceipts", blockHash);
+            return id -> all.valueStream().filter(receipt -> receipt.path("transactionHash").asString("").equals(id)).findFirst()
+                .orElseThrow(() -> new Problem("the node has left out receipts of the block " + blockHash));
+        } catch (final Problem.Refused refused) {
+            if (refused.isThrottled()) {
+                throw refused;
+            }
+            return id -> Optional.of(node.call("eth_getTransactionReceipt", id)).filter(JsonNode::isObject)
+                .orElseThrow(() -> new Problem("the node has no receipt of " + id + ", and " + refused.getMessage()));
+        }
+    }
+
+    private void addExecuted(
+        final Block block, final JsonNode transaction, final JsonNode receipt, final long sender, final List<Transfer> moved) {
         final String id = transaction.get("hash").asString();
-        final JsonNode receipt = node.require("eth_getTransactionReceipt", id);
         if (!receipt.get("blockHash").asString().equals(block.hash())) {
             throw new Problem("the node has replaced the block " + block.hash() + " while it was read");
         }

@@ -243,7 +243,7 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
             case "eth_call" -> read(spelling(first.get("to").asString()), first.get("data").asString(),
                 shownState(parameters.get(1)));
             case "eth_estimateGas" -> hex(estimate(first));
-            case "eth_getTransactionReceipt" -> receipt(first.asString());
+            case "eth_getBlockReceipts" -> receipts(first.asString());
             case "eth_getLogs" -> shown(heightOf(first.get("blockHash").asString())).stream().flatMap(it -> logs(it).stream())
                 .toList();
             case "debug_traceBlockByHash" -> traces(heightOf(first.asString()));
@@ -369,16 +369,14 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
                 "value", hex(it.ether()), "nonce", hex(it.nonce)) : it.id).toList());
     }
 
-    private Map<String, Object> receipt(final String id) {
-        for (int height = shownHeight(); height >= 0; height--) {
-            for (final Tx it : shown(height)) {
-                if (it.id.equals(id)) {
-                    return Map.of("blockHash", "0x" + blocks.get(height).hash(), "status", hex(it.isOk ? 1 : 0), "logs", logs(it),
-                        "gasUsed", hex(it.gasUsed), "effectiveGasPrice", hex(it.price), "l1Fee", hex(rollup.l1FeeWei));
-                }
-            }
+    /** The node has no index of transactions, so it gives no single receipt. Like geth, it gives null for an unknown block. */
+    private List<Map<String, Object>> receipts(final String hash) {
+        if (blocks.stream().limit(shownHeight() + 1L).noneMatch(block -> hash.endsWith(block.hash()))) {
+            return null;
         }
-        return null;
+        return shown(heightOf(hash)).stream().map(it -> Map.<String, Object>of("transactionHash", it.id, "blockHash", hash,
+            "status", hex(it.isOk ? 1 : 0), "logs", logs(it), "gasUsed", hex(it.gasUsed), "effectiveGasPrice", hex(it.price),
+            "l1Fee", hex(rollup.l1FeeWei))).toList();
     }
 
     private static List<Map<String, Object>> logs(final Tx it) {

@@ -18,7 +18,7 @@ final class NodeLink {
     private static final double EMPTY_SHARE = 0.4;
     /** What a careless provider responds, by method. */
     private static final Map<String, String> EMPTY = Map.of("eth_getLogs", "[]", "debug_traceBlockByHash", "[]",
-        "eth_getTransactionReceipt", "null", "eth_call", "\"0x\"", "eth_getBalance", "\"0x\"", "eth_sendRawTransaction", "null",
+        "eth_getBlockReceipts", "[]", "eth_call", "\"0x\"", "eth_getBalance", "\"0x\"", "eth_sendRawTransaction", "null",
         "gettxout", "null", "listunspent", "[]", "sendrawtransaction", "null");
 
     private final Scheduler scheduler;
