@@ -67,8 +67,8 @@ public final class NetworkAgent implements AutoCloseable {
     /** @param exchange signs with a key of the scope CUSTODY */
     public NetworkAgent(final WalletFolder folder, final String network, final ChainSettings settings,
         final RestClient exchange) {
-        this(network, settings, settings.isEvm() ? folder.words() : folder.nodePassphrase(settings), folder.records(network),
-            exchange);
+        this(network, settings, settings.isEvm() ? folder.words() : folder.nodePassphrase(network, settings),
+            folder.records(network), exchange);
     }
 
     /** @param secret the recovery phrase for an EVM chain, and the passphrase of the node's wallet for a Bitcoin chain */

@@ -55,6 +55,10 @@ public final class Wallet implements AutoCloseable {
         final Wallet wallet = new Wallet();
         try {
             folder.chains().forEach((network, settings) -> {
+                if (folder.sharesPassphrase(network, settings)) {
+                    LOGGER.warn("{}: the node receives the passphrase of keys.json: run bourse wallet encrypt {}", network,
+                        network);
+                }
                 final NetworkAgent agent = new NetworkAgent(folder, network, settings, exchange);
                 wallet.threads.add(Thread.ofPlatform().name("wallet-" + network).daemon()
                     .start(() -> run(network, settings, agent)));
@@ -77,9 +81,6 @@ public final class Wallet implements AutoCloseable {
                 .description("Difference between the coins on the chain and those that the ledger expects")
                 .tag("network", network).tag("asset", asset).register(Metrics.globalRegistry));
         LOGGER.info("{} starts", network);
-        if (!settings.isEvm() && settings.passphraseFile() == null) {
-            LOGGER.warn("{}: the node receives the passphrase that also opens keys.json: set passphrase_file", network);
-        }
         try (agent) {
             while (true) {
                 final Round round = agent.round();

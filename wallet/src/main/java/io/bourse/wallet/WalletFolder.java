@@ -2,7 +2,9 @@ package io.bourse.wallet;
 
 import io.bourse.config.FileSync;
 import io.bourse.config.SecretFile;
+import io.bourse.wallet.chain.BitcoinChain;
 import io.bourse.wallet.chain.ChainSettings;
+import io.bourse.wallet.chain.Problem;
 import org.bouncycastle.crypto.generators.SCrypt;
 import org.web3j.crypto.MnemonicUtils;
 import tools.jackson.core.JacksonException;
@@ -24,16 +26,19 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The files of a wallet: {@code chains.json}, the encrypted {@code keys.json}, and the records of each network. Its methods throw
- * {@link IllegalArgumentException} with a message for the operator.
+ * The files of a wallet: {@code chains.json}, the encrypted {@code keys.json}, the records of each network and the passphrases
+ * of nodes. Its methods throw {@link IllegalArgumentException} with a message for the operator.
  */
 public final class WalletFolder {
     /** The file whose presence makes a wallet start. */
@@ -145,15 +150,50 @@ public final class WalletFolder {
         }
     }
 
-    /** The passphrase that is sent to a Bitcoin node. A network without its own uses that of the keys, as in release 0.10.0. */
-    String nodePassphrase(final ChainSettings settings) {
-        if (settings.passphraseFile() == null) {
+    /**
+     * Whether a Bitcoin node receives the passphrase of the keys. An earlier release has begun such a network, and the node's
+     * wallet opens with nothing else until {@link #encryptNode} changes that.
+     */
+    public boolean sharesPassphrase(final String network, final ChainSettings settings) {
+        return !settings.isEvm() && settings.passphraseFile() == null && !isNew(network) &&
+            Files.notExists(nodePassphraseFile(network, settings));
+    }
+
+    /**
+     * Encrypts the wallet of a Bitcoin node with the network's own passphrase, or changes to that from the one of the keys. It
+     * can be repeated after a failure.
+     *
+     * @return the file with that passphrase
+     * @throws Problem if the node fails, or its wallet has another passphrase
+     */
+    public Path encryptNode(final String network) {
+        final ChainSettings settings = chains().get(network);
+        if (settings == null || settings.isEvm()) {
+            throw new IllegalArgumentException(path.resolve(CHAINS) + " has no network " + network + " of the kind bitcoin");
+        }
+        if (sharesPassphrase(network, settings)) {
+            final String own = derivedPassphrase(network);
+            BitcoinChain.encryptWallet(settings, own, Optional.of(passphrase));
+            keep(nodePassphraseFile(network, settings), own);
+        } else {
+            BitcoinChain.encryptWallet(settings, nodePassphrase(network, settings), Optional.empty());
+        }
+        return nodePassphraseFile(network, settings);
+    }
+
+    /** The passphrase that is sent to a Bitcoin node. A new network gets its file here, before it has records. */
+    String nodePassphrase(final String network, final ChainSettings settings) {
+        if (sharesPassphrase(network, settings)) {
             return passphrase;
         }
-        final String own = readPassphrase(path.resolve(settings.passphraseFile()));
+        final Path file = nodePassphraseFile(network, settings);
+        if (settings.passphraseFile() == null && Files.notExists(file)) {
+            keep(file, derivedPassphrase(network));
+        }
+        final String own = readPassphrase(file);
         if (own.equals(passphrase)) {
             throw new IllegalArgumentException(
-                settings.passphraseFile() + " has the passphrase of " + KEYS + ", which the node must not learn: choose another");
+                file + " has the passphrase of " + KEYS + ", which the node must not learn: choose another");
         }
         return own;
     }
@@ -162,11 +202,35 @@ public final class WalletFolder {
         return path.resolve(network + ".sqlite");
     }
 
+    private boolean isNew(final String network) {
+        return Files.notExists(records(network));
+    }
+
+    private Path nodePassphraseFile(final String network, final ChainSettings settings) {
+        return path.resolve(Objects.requireNonNullElse(settings.passphraseFile(), Path.of(network + ".passphrase")));
+    }
+
+    /** It is not random, so that a lost folder does not lock the coins of a node away. It reveals no more than keys.json. */
+    private String derivedPassphrase(final String network) {
+        return HexFormat.of().formatHex(stretch(("node of " + network).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private void keep(final Path file, final String secret) {
+        try {
+            SecretFile.createIfAbsent(file, (secret + "\n").getBytes(StandardCharsets.UTF_8));
+            FileSync.sync(path);
+        } catch (final IOException ex) {
+            throw new IllegalArgumentException("cannot write " + file + ": " + ex, ex);
+        }
+    }
+
+    private byte[] stretch(final byte[] salt) {
+        return SCrypt.generate(passphrase.getBytes(StandardCharsets.UTF_8), salt, COST, SCRYPT_BLOCK_SIZE, 1, ENTROPY_LENGTH);
+    }
+
     private Cipher cipher(final int mode, final byte[] salt, final byte[] nonce) throws GeneralSecurityException {
-        final byte[] key =
-            SCrypt.generate(passphrase.getBytes(StandardCharsets.UTF_8), salt, COST, SCRYPT_BLOCK_SIZE, 1, ENTROPY_LENGTH);
         final Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
+        cipher.init(mode, new SecretKeySpec(stretch(salt), "AES"), new GCMParameterSpec(TAG_BITS, nonce));
         return cipher;
     }
 

@@ -2,7 +2,6 @@ package io.bourse.deploy.admin;
 
 import io.bourse.accounts.data.Command;
 import io.bourse.client.ClusterOperator;
-import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.TargetOption;
@@ -13,6 +12,7 @@ import io.bourse.gateway.business.custody.WalletHealth;
 import io.bourse.gateway.business.users.RefusedException;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.wallet.WalletFolder;
+import io.bourse.wallet.chain.Problem;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** {@code ./bourse wallet}. */
@@ -30,6 +29,7 @@ import java.util.concurrent.Callable;
     description = "Makes the keys of the wallet, shows its state and gives it instructions (docs/operate/wallet.md).",
     footer = {"%n  init                 Creates keys, and shows their recovery phrase once.",
         "  restore              Creates keys from a recovery phrase on standard input.",
+        "  encrypt NETWORK      Encrypts the wallet of a Bitcoin node with its own secret.",
         "  status               Shows each network's problems and why withdrawals wait.",
         "  pause NETWORK        Stops the network's credits and payments.",
         "  resume NETWORK       Ends that pause.",
@@ -42,7 +42,7 @@ public final class WalletCommand implements Callable<Integer> {
 
     /** Each has its number of parameters. */
     private enum Action {
-        INIT(0), RESTORE(0), STATUS(0), PAUSE(1), RESUME(1), RESCAN(1), PASS(2);
+        INIT(0), RESTORE(0), ENCRYPT(1), STATUS(0), PAUSE(1), RESUME(1), RESCAN(1), PASS(2);
 
         private final int parameterCount;
 
@@ -51,7 +51,8 @@ public final class WalletCommand implements Callable<Integer> {
         }
     }
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "init, restore, status, pause, resume, rescan or pass.")
+    @Parameters(index = "0", paramLabel = "ACTION",
+        description = "init, restore, encrypt, status, pause, resume, rescan or pass.")
     private Action action;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "NETWORK", description = "Its name in chains.json.")
@@ -72,7 +73,7 @@ public final class WalletCommand implements Callable<Integer> {
 
     /** Whether it changes the exchange, and so belongs into the audit log. */
     public boolean isInstruction() {
-        return action.parameterCount > 0;
+        return action.parameterCount > 0 && action != Action.ENCRYPT;
     }
 
     @Override
@@ -81,13 +82,14 @@ public final class WalletCommand implements Callable<Integer> {
         try {
             return switch (action) {
                 case INIT, RESTORE -> makeKeys();
+                case ENCRYPT -> encryptNode();
                 case STATUS -> showStatus();
                 case PAUSE -> instruct(new Command.PauseNetwork(network, true), "is paused");
                 case RESUME -> instruct(new Command.PauseNetwork(network, false), "is no longer paused");
                 case RESCAN -> instruct(new Command.RescanNetwork(network, from == null ? 0 : from), "will be rescanned");
                 case PASS -> instruct(new Command.PassBlock(network, block), "will do without the trace of block " + block);
             };
-        } catch (final IllegalArgumentException wrong) {
+        } catch (final IllegalArgumentException | Problem wrong) {
             throw new StartupException(wrong.getMessage(), wrong);
         }
     }
@@ -102,11 +104,25 @@ public final class WalletCommand implements Callable<Integer> {
         require(block == null || block >= 1, "the height of a block must be 1 or more");
     }
 
-    private int makeKeys() throws IOException {
-        final Optional<HostFile> host = target.host();
-        final Path path = host.map(file -> file.file(HostRole.WALLET, "wallet-dir")).orElseGet(() -> target.folder().wallet());
-        final Path passphrase = host.map(file -> file.file(HostRole.WALLET, "passphrase-file"))
+    private Path walletPath() {
+        return target.host().map(file -> file.file(HostRole.WALLET, "wallet-dir")).orElseGet(() -> target.folder().wallet());
+    }
+
+    private Path passphraseFile() {
+        return target.host().map(file -> file.file(HostRole.WALLET, "passphrase-file"))
             .orElseGet(() -> new Secrets(target.folder().secrets()).walletPassphraseFile());
+    }
+
+    private int encryptNode() {
+        final Path file = new WalletFolder(walletPath(), passphraseFile()).encryptNode(network);
+        System.out.println("The node's wallet opens with the passphrase in " + file + ". Back up that file, and the node's " +
+            "wallet with backupwallet. If the wallet of Bourse runs, restart it.");
+        return 0;
+    }
+
+    private int makeKeys() throws IOException {
+        final Path path = walletPath();
+        final Path passphrase = passphraseFile();
         final WalletFolder folder = new WalletFolder(path, passphrase);
         if (action == Action.INIT) {
             System.out.println(folder.createKeys());

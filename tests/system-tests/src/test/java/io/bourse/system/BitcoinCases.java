@@ -5,6 +5,7 @@ import io.bourse.config.SecretFile;
 import io.bourse.deploy.demo.scenes.Customer;
 import io.bourse.simulator.chain.LitecoinAddresses;
 import io.bourse.wallet.chain.JsonRpc;
+import io.bourse.wallet.chain.Problem;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,18 +40,20 @@ abstract class BitcoinCases {
     private Litecoind node;
     private JsonRpc outside;
     private TestWallet wallet;
+    private Path passphraseFile;
 
     @BeforeEach
     void start() throws IOException {
         WalletSystemTest.assumeOnPath("litecoind");
-        node = new Litecoind(rig.folder().resolve(coin + "-node"), SecretFile.readTyped(rig.passphraseFile()));
+        node = new Litecoind(rig.folder().resolve(coin + "-node"), "");
         outside = node.outside;
-        node.own.call("backupwallet", backup.toString());
         wallet = new TestWallet(rig, coin, """
             {"kind": "bitcoin", "url": "%s", "cookie_file": "%s", "chain": "regtest", "first_block": 105,
              "address_format": "bitcoin:rltc:111,58,196", "max_fee_rate": "0.00001", "dust": "0.0000546", "assets": {"%s": {
               "decimals": 8, "min_deposit": "0.01", "min_withdrawal": "0.01", "withdrawal_fee": "0.001", "per_day": "100"}}}"""
             .formatted(node.walletUrl, node.cookie, coin), () -> mine(1));
+        passphraseFile = wallet.folder().encryptNode(coin);
+        node.own.call("backupwallet", backup.toString());
         wallet.work();
     }
 
@@ -222,10 +225,24 @@ abstract class BitcoinCases {
         wallet.settings().put("passphrase_file", rig.passphraseFile().toString());
         assertTrue(assertThrows(IllegalArgumentException.class, wallet::restart).getMessage().contains("must not learn"));
         final Path file = Files.writeString(Files.createTempFile(rig.folder(), coin, ""), "only for the node");
-        node.own.call("walletpassphrasechange", SecretFile.readTyped(rig.passphraseFile()), "only for the node");
+        node.own.call("walletpassphrasechange", SecretFile.readTyped(passphraseFile), "only for the node");
         wallet.settings().put("passphrase_file", file.toString());
         wallet.restart();
         wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldWorkWithThePassphraseOfTheKeysFromAnEarlierReleaseAndChangeIt() throws IOException {
+        final String ofKeys = SecretFile.readTyped(rig.passphraseFile());
+        node.own.call("walletpassphrasechange", SecretFile.readTyped(passphraseFile), ofKeys);
+        Files.delete(passphraseFile);
+        wallet.restart();
+        wallet.assertBooksAgree();
+
+        wallet.folder().encryptNode(coin);
+        wallet.restart();
+        wallet.assertBooksAgree();
+        assertThrows(Problem.Refused.class, () -> node.own.call("walletpassphrase", ofKeys, 1));
     }
 
     /** The recipient passes on a part of its one coin and leaves the rest as the fee. Two empty blocks follow. */
@@ -247,7 +264,7 @@ abstract class BitcoinCases {
         node.own.call("unloadwallet");
         Files.copy(backup, node.walletFile(), StandardCopyOption.REPLACE_EXISTING);
         outside.call("loadwallet", "bourse");
-        final String passphrase = SecretFile.readTyped(rig.passphraseFile());
+        final String passphrase = SecretFile.readTyped(passphraseFile);
         node.own.call("walletpassphrasechange", passphrase, "another passphrase");
         wallet.restoreRecords(new byte[0]);
         wallet.assertProblem("the passphrase does not unlock");

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A litecoind on a chain of its own with 105 blocks. Its wallet "bourse" is encrypted, and another one plays the outside. */
+/** A litecoind on a chain of its own with 105 blocks. It has the wallet "bourse", and another one plays the outside. */
 final class Litecoind implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -19,6 +19,7 @@ final class Litecoind implements AutoCloseable {
     final JsonRpc own;
     private final Process process;
 
+    /** @param passphrase empty for a wallet that is not encrypted */
     Litecoind(final Path folder, final String passphrase) throws IOException {
         final Path data = Files.createDirectories(folder);
         final int port = FreePorts.tcp();
@@ -31,7 +32,7 @@ final class Litecoind implements AutoCloseable {
         final JsonRpc node = new JsonRpc(url, cookie);
         Await.until("the node", PATIENCE, () -> node.call("getblockcount").isNumber());
         node.call("createwallet", "outside");
-        node.call("createwallet", "bourse", false, false, passphrase);
+        node.call("createwallet", "bourse", false, false, passphrase.isEmpty() ? null : passphrase);
         walletUrl = url.resolve("/wallet/bourse");
         own = new JsonRpc(walletUrl, cookie);
         outside = new JsonRpc(url.resolve("/wallet/outside"), cookie);

@@ -60,6 +60,10 @@ final class TestWallet implements AutoCloseable {
         return settings;
     }
 
+    WalletFolder folder() {
+        return folder;
+    }
+
     FaultyProxy node() {
         return node;
     }

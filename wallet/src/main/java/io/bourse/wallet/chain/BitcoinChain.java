@@ -36,6 +36,16 @@ public final class BitcoinChain implements Chain {
         asset = settings.ownCoin();
     }
 
+    /**
+     * Makes the node's wallet open with a passphrase.
+     *
+     * @param former one that the node already knows, and that its wallet may have instead
+     * @throws Problem if the wallet has another one
+     */
+    public static void encryptWallet(final ChainSettings settings, final String passphrase, final Optional<String> former) {
+        BitcoinKeys.encrypt(new JsonRpc(settings.url(), settings.cookieFile()), passphrase, former);
+    }
+
     @Override
     public long height() {
         final JsonNode state = node.require("getblockchaininfo");

@@ -6,6 +6,7 @@ import tools.jackson.databind.JsonNode;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The encrypted wallet of a Bitcoin node. It only makes addresses and signs. */
 final class BitcoinKeys {
@@ -27,10 +28,20 @@ final class BitcoinKeys {
         this.passphrase = passphrase;
     }
 
+    static void encrypt(final JsonRpc node, final String passphrase, final Optional<String> former) {
+        if (!isEncrypted(node)) {
+            node.call("encryptwallet", passphrase);
+        } else if (former.isPresent() && !tryUnlock(node, passphrase)) {
+            node.call("walletpassphrasechange", former.get(), passphrase);
+        }
+        unlock(node, passphrase);
+        node.call("walletlock");
+    }
+
     /** Signs for the first and the last address. */
     void prove() {
-        if (!node.require("getwalletinfo").has("unlocked_until")) {
-            throw new Problem("the node's wallet is not encrypted: call encryptwallet with the passphrase in passphrase_file");
+        if (!isEncrypted(node)) {
+            throw new Problem("the node's wallet is not encrypted: run bourse wallet encrypt with the name of this network");
         }
         for (final long number : List.of(Transfer.HOT, holdings.lastNumber())) {
             final String address = holdings.address(number);
@@ -87,16 +98,34 @@ final class BitcoinKeys {
     }
 
     private JsonNode unlocked(final String method, final Object... parameters) {
-        try {
-            node.call("walletpassphrase", passphrase, UNLOCK_SECONDS);
-        } catch (final Problem.Refused refused) {
-            throw !refused.code().equals(WRONG_PASSPHRASE) ? refused : new Problem(
-                "the passphrase does not unlock the node's wallet: restore the passphrase file from your backup");
-        }
+        unlock(node, passphrase);
         try {
             return node.call(method, parameters);
         } finally {
             node.call("walletlock");
+        }
+    }
+
+    private static boolean isEncrypted(final JsonRpc node) {
+        return node.require("getwalletinfo").has("unlocked_until");
+    }
+
+    private static void unlock(final JsonRpc node, final String passphrase) {
+        if (!tryUnlock(node, passphrase)) {
+            throw new Problem("the passphrase does not unlock the node's wallet: restore the passphrase files from your " +
+                "backup, or call walletpassphrasechange with the one in passphrase_file, by default NETWORK.passphrase");
+        }
+    }
+
+    private static boolean tryUnlock(final JsonRpc node, final String passphrase) {
+        try {
+            node.call("walletpassphrase", passphrase, UNLOCK_SECONDS);
+            return true;
+        } catch (final Problem.Refused refused) {
+            if (!refused.code().equals(WRONG_PASSPHRASE)) {
+                throw refused;
+            }
+            return false;
         }
     }
 }

@@ -5,6 +5,7 @@ import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
@@ -19,6 +20,7 @@ import io.bourse.wallet.chain.JsonRpc;
 import io.bourse.wallet.chain.Problem;
 import tools.jackson.databind.JsonNode;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -47,6 +49,9 @@ final class ServiceChecks {
         final int gatewayCount = isCluster ? Settings.ofRunningCluster(folder).gateways() : 1;
         new DatabaseChecks(report).run(() -> Stores.of(folder), true, gatewayCount);
         checkRedis(run.path("redisUrl").asString());
+        if (Files.exists(folder.wallet().resolve(WalletFolder.CHAINS))) {
+            checkNetworks(new WalletFolder(folder.wallet(), new Secrets(folder.secrets()).walletPassphraseFile()));
+        }
         checkWallets(() -> RunFile.connect(folder));
     }
 
@@ -65,8 +70,8 @@ final class ServiceChecks {
                 .ifPresent(this::checkRedis);
         }
         if (host.has(HostRole.WALLET)) {
-            new WalletFolder(host.file(HostRole.WALLET, "wallet-dir"), host.file(HostRole.WALLET, "passphrase-file")).chains()
-                .forEach(this::checkNode);
+            checkNetworks(
+                new WalletFolder(host.file(HostRole.WALLET, "wallet-dir"), host.file(HostRole.WALLET, "passphrase-file")));
             if (host.has(HostRole.OPERATOR)) {
                 checkWallets(() -> ConfigOption.connect(ConfigOption.operator(host)));
             }
@@ -96,6 +101,16 @@ final class ServiceChecks {
             report.check(wallet.isWell(), WARNING, "wallet", WalletStatus.summary(WalletStatus.json(List.of(wallet)).get(0)),
                 wallet.problems().isEmpty() ? "see bourse wallet status" : String.join("; ", wallet.problems()));
         }
+    }
+
+    private void checkNetworks(final WalletFolder folder) {
+        folder.chains().forEach((network, settings) -> {
+            checkNode(network, settings);
+            if (folder.sharesPassphrase(network, settings)) {
+                report.check(false, FAILURE, "wallet", "the node of " + network + " receives the passphrase of keys.json",
+                    "run bourse wallet encrypt " + network);
+            }
+        });
     }
 
     private void checkNode(final String network, final ChainSettings settings) {
