@@ -52,9 +52,11 @@ public final class Wallet implements AutoCloseable {
      * @throws IllegalStateException    if the records cannot
      */
     public static Wallet launch(final WalletFolder folder, final RestClient exchange) {
+        final Map<String, ChainSettings> chains = folder.chains();
+        chains.forEach(folder::requireColdAddress);
         final Wallet wallet = new Wallet();
         try {
-            folder.chains().forEach((network, settings) -> {
+            chains.forEach((network, settings) -> {
                 if (folder.sharesPassphrase(network, settings)) {
                     LOGGER.warn("{}: the node receives the passphrase of keys.json: run bourse wallet encrypt {}", network,
                         network);

@@ -44,6 +44,10 @@ public final class WalletFolder {
     /** The file whose presence makes a wallet start. */
     public static final String CHAINS = "chains.json";
 
+    /** What to do about a network that keeps all coins online. */
+    public static final String COLD_ADVICE = "in " + CHAINS + ", give it a cold_address whose key is offline, and each of its " +
+        "assets a hot_max; for a trial, set \"unsafe_all_coins_online\": true instead";
+
     private static final String KEYS = "keys.json";
     private static final int ENTROPY_LENGTH = 32;
     private static final int PASSPHRASE_LENGTH_MIN = 12;
@@ -97,6 +101,13 @@ public final class WalletFolder {
             throw new IllegalArgumentException(file + ", line " + ex.getLocation().getLineNr() + ": " + cause, ex);
         } catch (final IOException ex) {
             throw new IllegalArgumentException("cannot read " + file + ": " + ex, ex);
+        }
+    }
+
+    /** Refuses a new network that would keep all coins online. One that has run before must go on paying withdrawals. */
+    void requireColdAddress(final String network, final ChainSettings settings) {
+        if (isNew(network) && settings.keepsAllCoinsOnline() && !settings.unsafeAllCoinsOnline()) {
+            throw new IllegalArgumentException(network + " would keep all coins online: " + COLD_ADVICE);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.bourse.wallet;
 
+import io.bourse.client.rest.RestClient;
 import io.bourse.wallet.chain.ChainSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,7 +31,8 @@ class WalletFolderTest {
     @BeforeEach
     void open() throws IOException {
         wallet = folder("a long passphrase");
-        example = Files.readString(Path.of("../docs/operate/wallet.md")).split("```json\n")[1].split("```")[0];
+        example = Files.readString(Path.of("../docs/operate/wallet.md")).split("```json\n")[1].split("```")[0]
+            .replace("YOUR_ETH_ADDRESS", "0x" + "c0".repeat(20));
     }
 
     @Test
@@ -62,6 +65,21 @@ class WalletFolderTest {
         assertMessage("not a recovery phrase", () -> wallet.restoreKeys(words.substring(words.indexOf(' '))));
         wallet.restoreKeys("1. " + words.toUpperCase(Locale.ROOT).replace(" ", ",\r\n2. "));
         assertEquals(words, wallet.words());
+    }
+
+    @Test
+    void shouldNotBeginANetworkThatKeepsAllCoinsOnline() throws IOException {
+        read(example, StandardCharsets.UTF_8).forEach(wallet::requireColdAddress);
+        final String online = example.replace(", \"hot_max\": \"2000\"", "");
+        final ChainSettings settings = read(online, StandardCharsets.UTF_8).get("LTC");
+        assertMessage("LTC would keep all coins online: in chains.json, give it a cold_address",
+            () -> Wallet.launch(wallet, RestClient.anonymous("http://127.0.0.1:1")));
+        assertFalse(Files.exists(wallet.records("ETH")), "no other network has begun");
+
+        read(online.replace("\"dust\"", "\"unsafe_all_coins_online\": true, \"dust\""), StandardCharsets.UTF_8)
+            .forEach(wallet::requireColdAddress);
+        Files.createFile(wallet.records("LTC"));
+        wallet.requireColdAddress("LTC", settings);
     }
 
     private WalletFolder folder(final String passphrase) throws IOException {

@@ -31,7 +31,8 @@ final class ChaosChain implements AutoCloseable {
         .formatted(FEE + 1, FEE);
     private static final String CHAINS = """
         {"CHAIN": {"kind": "evm", "url": "%s", "chain": "31337", "first_block": 1, "confirmations": 3, "max_fee_rate": "0.000001",
-          "poll_ms": 1000, "statement_seconds": 0, "assets": {"ETHER": {%s}, "GOLD": {"contract": "%s", %s}}}}
+          "poll_ms": 1000, "statement_seconds": 0, "unsafe_all_coins_online": true,
+          "assets": {"ETHER": {%s}, "GOLD": {"contract": "%s", %s}}}}
         """;
 
     private final LocalChain chain;

@@ -60,7 +60,7 @@ final class Anvil implements AutoCloseable {
     String settings(final String ether, final String tokenSymbol, final String contract) {
         return """
             {"kind": "evm", "url": "%s", "chain": "31337", "first_block": %d, "confirmations": 3, "max_fee_rate": "0.000001",
-             "max_block_age_seconds": 7200, "assets": {
+             "max_block_age_seconds": 7200, "unsafe_all_coins_online": true, "assets": {
               "%s": {"decimals": 18, "min_deposit": "0.01", "min_withdrawal": "0.1", "withdrawal_fee": "0.01", "per_day": "1000"},
               "%s": {"contract": "%s", "decimals": 18, "min_deposit": "1", "min_withdrawal": "2", "withdrawal_fee": "1",
                 "per_day": "100000"}}}""".formatted(chain.url(), chain.height(), ether, tokenSymbol, contract);

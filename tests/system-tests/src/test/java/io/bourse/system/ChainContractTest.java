@@ -196,13 +196,13 @@ final class ChainContractTest {
         return new ChainSettings("evm", url, null, Long.toString(EvmNode.CHAIN_ID), null, 1L, 1, new BigDecimal("0.000001"), null,
             null,
             null, null, null, null, null, null, null, Map.of(EvmNode.ETHER, coin(null, 18), EvmNode.TOKEN, coin(token, 18)),
-            null, null);
+            null, null, true);
     }
 
     private static ChainSettings bitcoin(final URI url, final Path cookie) {
         return new ChainSettings("bitcoin", url, cookie, "regtest", LitecoinAddresses.FORMAT, 1L, 1, new BigDecimal("0.00001"),
             null, null, null, new BigDecimal("0.0000546"), null, null, null, null, null, Map.of(BitcoinNode.COIN, coin(null, 8)),
-            null, null);
+            null, null, true);
     }
 
     private static ChainSettings.Coin coin(final String contract, final int decimals) {

@@ -17,7 +17,7 @@ public record ChainSettings(
     String kind, URI url, Path cookieFile, String chain, String addressFormat, Long firstBlock, Integer confirmations,
     BigDecimal maxFeeRate, Integer replaceAfterBlocks, Long gasLimit, Boolean traces, BigDecimal dust, String coldAddress,
     Integer pollMs, Integer statementSeconds, Integer maxBlockAgeSeconds, List<String> accepted, Map<String, Coin> assets,
-    Boolean finalized, Path passphraseFile) {
+    Boolean finalized, Path passphraseFile, boolean unsafeAllCoinsOnline) {
     private static final int DECIMALS_MAX = 36;
     private static final int BITCOIN_DECIMALS = 8;
     private static final int ETHER_DECIMALS = 18;
@@ -99,6 +99,11 @@ public record ChainSettings(
     /** Whether it needs the wallet's own keys. */
     public boolean isEvm() {
         return "evm".equals(kind);
+    }
+
+    /** Whether some asset never leaves the hot wallet for a cold address. */
+    public boolean keepsAllCoinsOnline() {
+        return assets.values().stream().anyMatch(coin -> coin.hotMax() == null);
     }
 
     /** The asset in which network fees are paid. */

@@ -106,6 +106,9 @@ final class ServiceChecks {
     private void checkNetworks(final WalletFolder folder) {
         folder.chains().forEach((network, settings) -> {
             checkNode(network, settings);
+            report.check(!settings.keepsAllCoinsOnline(), settings.unsafeAllCoinsOnline() ? WARNING : FAILURE, "wallet",
+                network + (settings.keepsAllCoinsOnline() ? " keeps all coins online" : " has a cold address"),
+                WalletFolder.COLD_ADVICE);
             if (folder.sharesPassphrase(network, settings)) {
                 report.check(false, FAILURE, "wallet", "the node of " + network + " receives the passphrase of keys.json",
                     "run bourse wallet encrypt " + network);

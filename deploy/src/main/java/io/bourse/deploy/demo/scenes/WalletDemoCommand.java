@@ -43,7 +43,7 @@ public final class WalletDemoCommand implements Callable<Integer> {
     private static final String BOB_OUTSIDE = "0x0000000000000000000000000000000000000b0b";
     private static final String CHAINS = """
         {"LOCAL": {"kind": "evm", "url": "%s", "chain": "31337", "first_block": 1, "confirmations": 3,
-          "max_fee_rate": "0.0000001", "poll_ms": 200, "statement_seconds": 1, "assets": {
+          "max_fee_rate": "0.0000001", "poll_ms": 200, "statement_seconds": 1, "unsafe_all_coins_online": true, "assets": {
             "ETH": {"decimals": 18, "min_deposit": "0.01", "min_withdrawal": "0.1", "withdrawal_fee": "0.01", "per_day": "100"},
             "GOLD": {"contract": "%s", "decimals": 18, "min_deposit": "1", "min_withdrawal": "2", "withdrawal_fee": "1",
               "per_day": "1000"}}}}

@@ -54,7 +54,7 @@ final class Setup {
             confirmations,
             new BigDecimal(isEvm ? "0.00000002" : "0.0000003"), REPLACE_AFTER_BLOCKS, null, isEvm ? hasTraces : null,
             isEvm ? null : new BigDecimal("0.0000546"), coldAddress, POLL_MS, STATEMENT_SECONDS, null, accepted, coins,
-            isEvm ? Boolean.TRUE : null, null);
+            isEvm ? Boolean.TRUE : null, null, false);
     }
 
     private ChainSettings.Coin coin(final String asset, final String tokenContract) {
