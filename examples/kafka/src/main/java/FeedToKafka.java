@@ -1,10 +1,9 @@
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -25,12 +24,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Copies the event feed into the first partition of a topic, exactly once. A page and its cursor are committed in one
- * transaction, so the program may be killed at any time. See ../README.md of the examples.
+ * Copies the event feed into the first partition of a topic, exactly once. Each event has its cursor, and a run continues after
+ * the last committed one, so the program may be killed at any time. See ../README.md of the examples.
  */
 public final class FeedToKafka {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final long SEARCH_OFFSETS = 10_000;
     private static final long RETRY_MS = 500;
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
@@ -55,38 +56,56 @@ public final class FeedToKafka {
             new StringSerializer(), new StringSerializer())) {
             // This ends the transaction of an earlier run, and shuts that run out if it is still alive.
             producer.initTransactions();
-            final String stored = storedCursor(arguments[2], name, partition);
+            // This waits for the topic, which a broker may create at this request.
+            producer.partitionsFor(partition.topic());
+            final String stored = lastCursor(arguments[2], partition);
             String cursor = stored == null && arguments.length > 4 ? arguments[4] : stored;
             while (true) {
                 final JsonNode page = feed.read(cursor);
-                if (!page.get("cursor").asString().equals(cursor)) {
-                    commit(producer, name, partition, page);
+                if (!page.get("events").isEmpty()) {
+                    commit(producer, partition, page);
                 }
                 cursor = page.get("cursor").asString();
             }
         }
     }
 
-    /** The cursor is the metadata of a group's offset, because Kafka can commit an offset within a transaction. */
     private static void commit(
-        final KafkaProducer<String, String> producer, final String group, final TopicPartition partition, final JsonNode page) {
+        final KafkaProducer<String, String> producer, final TopicPartition partition, final JsonNode page) {
         producer.beginTransaction();
         for (final JsonNode event : page.get("events")) {
             producer.send(new ProducerRecord<>(
                 partition.topic(), partition.partition(), event.get("event_sequence").asString(), event.toString()));
         }
-        producer.sendOffsetsToTransaction(
-            Map.of(partition, new OffsetAndMetadata(0, page.get("cursor").asString())), new ConsumerGroupMetadata(group));
         producer.commitTransaction();
     }
 
-    /** Null before the first commit. */
-    private static String storedCursor(final String brokers, final String group, final TopicPartition partition)
-        throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
-            final OffsetAndMetadata stored = admin.listConsumerGroupOffsets(group,
-                new ListConsumerGroupOffsetsOptions().requireStable(true)).partitionsToOffsetAndMetadata().get().get(partition);
-            return stored == null ? null : stored.metadata();
+    /** Null before the first commit. The offset of a group would not serve, because Kafka deletes that after seven days. */
+    private static String lastCursor(final String brokers, final TopicPartition partition) {
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
+            Map.of("bootstrap.servers", brokers, "isolation.level", "read_committed", "auto.offset.reset", "none"),
+            new StringDeserializer(), new StringDeserializer())) {
+            final List<TopicPartition> partitions = List.of(partition);
+            consumer.assign(partitions);
+            final long first = consumer.beginningOffsets(partitions).get(partition);
+            // Markers and aborted records also have offsets, so the search goes back until it meets a committed record.
+            for (long end = consumer.endOffsets(partitions).get(partition); end > first; end -= SEARCH_OFFSETS) {
+                consumer.seek(partition, Math.max(first, end - SEARCH_OFFSETS));
+                String last = null;
+                while (consumer.position(partition) < end) {
+                    for (final ConsumerRecord<String, String> record : consumer.poll(POLL)) {
+                        last = record.value();
+                    }
+                }
+                if (last != null) {
+                    return JSON.readTree(last).get("cursor").asString();
+                }
+            }
+            if (first > 0) {
+                throw new IllegalStateException("Kafka has deleted all events of " + partition.topic() + ", so they would be " +
+                    "repeated; name a new topic, and as FIRST_CURSOR the cursor of the last event that your consumers have");
+            }
+            return null;
         }
     }
 

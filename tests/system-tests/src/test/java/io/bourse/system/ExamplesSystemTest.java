@@ -174,7 +174,9 @@ final class ExamplesSystemTest {
     private String startBroker(final Path folder) throws Exception {
         final int port = FreePorts.tcp();
         final Path settings = folder.resolve("broker.properties");
+        // Kafka deletes the offsets of a group without members. The copy must not need them, so this broker can keep none.
         Files.writeString(settings, Files.readString(settings).replace(":9092", ":" + port)
+            .replace("offsets.topic.replication.factor=1", "offsets.topic.replication.factor=3")
             .replace(":9093", ":" + FreePorts.tcp()));
         start("kafka-build", folder, "mvn", "-q", "-Pbroker", "compile", "dependency:copy-dependencies").awaitSuccess();
         startJava("kafka-format", folder, "kafka.tools.StorageTool", "format", "-t", "bourse", "-c", "broker.properties")
