@@ -22,7 +22,7 @@ public final class HttpLimits {
     public static final int KEEP_ALIVE_ANNOUNCED_SECONDS = 115;
     /** Time from a complete request to its response; then 503. */
     public static final long RESPONSE_DEADLINE_MS = 15_000;
-    /** Time for the client to accept a response; then the connection is closed. */
+    /** Time in which a client takes nothing of a response; then the connection is closed. */
     public static final int WRITE_STALL_SECONDS = 10;
     /** Time after the last response in which input is read and discarded, so that a TCP reset does not overtake the response. */
     public static final long LINGER_MS = 1_000;

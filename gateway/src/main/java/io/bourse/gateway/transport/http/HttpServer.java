@@ -10,15 +10,13 @@ import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.timeout.WriteTimeoutHandler;
 
 import java.net.InetSocketAddress;
-import java.util.concurrent.TimeUnit;
 
 /** Listens for HTTP. The pipeline of a connection is in {@link Connections}. */
 public final class HttpServer implements AutoCloseable {
     /** Handlers to remove after an upgrade; the codec removes itself. */
-    public static final String[] HANDLERS = {"limiter", "deadlines", "writes", "flow", "assembler", "connection"};
+    public static final String[] HANDLERS = {"limiter", "deadlines", "flow", "assembler", "connection"};
 
     private final ListeningPort port;
 
@@ -107,7 +105,6 @@ public final class HttpServer implements AutoCloseable {
             }
             child.pipeline()
                 .addLast("deadlines", deadlines)
-                .addLast("writes", new WriteTimeoutHandler(HttpLimits.WRITE_STALL_SECONDS, TimeUnit.SECONDS))
                 // Before the decoder, so that the WebSocket decoder that replaces it can send a close frame through the
                 // encoder.
                 .addLast("encoder", new HttpResponseEncoder())

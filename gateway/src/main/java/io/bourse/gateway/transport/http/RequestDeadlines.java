@@ -1,13 +1,15 @@
 package io.bourse.gateway.transport.http;
 
+import io.bourse.gateway.transport.tcp.WriteProgress;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes idle connections, and connections whose request does not arrive in time, even if bytes keep arriving. Placed before
- * the decoder, because only there the first byte of a request is visible. One timer per connection.
+ * Closes idle connections, those whose client takes no more of a response, and those whose request does not arrive in time, even
+ * if bytes keep arriving. Placed before the decoder, because only there the first byte of a request is visible. One timer per
+ * connection.
  */
 final class RequestDeadlines extends ChannelInboundHandlerAdapter {
     private enum Phase { IDLE, HEADERS, BODY, RESPONDING }
@@ -17,6 +19,7 @@ final class RequestDeadlines extends ChannelInboundHandlerAdapter {
     private long beginNs;
     private long deadlineNs;
     private ChannelHandlerContext context;
+    private WriteProgress output;
 
     /**
      * The deadlines.
@@ -24,10 +27,12 @@ final class RequestDeadlines extends ChannelInboundHandlerAdapter {
      * @param headersMs   from a request's first byte to the end of its headers
      * @param requestMs   from a request's first byte to its last
      * @param keepAliveMs without a request
+     * @param stallMs     in which the client takes nothing of a response
      */
-    record Timing(long headersMs, long requestMs, long keepAliveMs) {
+    record Timing(long headersMs, long requestMs, long keepAliveMs, long stallMs) {
         static final Timing DEFAULT = new Timing(
-            HttpLimits.HEADERS_DEADLINE_MS, HttpLimits.REQUEST_DEADLINE_MS, HttpLimits.KEEP_ALIVE_DEADLINE_MS);
+            HttpLimits.HEADERS_DEADLINE_MS, HttpLimits.REQUEST_DEADLINE_MS, HttpLimits.KEEP_ALIVE_DEADLINE_MS,
+            TimeUnit.SECONDS.toMillis(HttpLimits.WRITE_STALL_SECONDS));
     }
 
     RequestDeadlines(final Timing timing) {
@@ -37,6 +42,7 @@ final class RequestDeadlines extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(final ChannelHandlerContext ctx) {
         context = ctx;
+        output = new WriteProgress(ctx.channel());
         enter(Phase.IDLE, System.nanoTime(), timing.keepAliveMs);
         schedule(timing.headersMs);
         ctx.fireChannelActive();
@@ -86,8 +92,11 @@ final class RequestDeadlines extends ChannelInboundHandlerAdapter {
         if (!context.channel().isActive() || context.isRemoved()) {
             return;
         }
+        if (phase == Phase.IDLE && output.isWaiting()) {
+            enter(Phase.IDLE, System.nanoTime(), timing.keepAliveMs);
+        }
         final long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
-        if (phase != Phase.RESPONDING && leftMs <= 0) {
+        if (output.hasStalled(timing.stallMs) || phase != Phase.RESPONDING && leftMs <= 0) {
             context.close();
         } else {
             // A shorter deadline may start meanwhile, so the delay is never longer than the shortest one.

@@ -6,6 +6,7 @@ import io.bourse.gateway.transport.request.Microseconds;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.ServerCode;
 import io.bourse.gateway.transport.tcp.DrainStep;
+import io.bourse.gateway.transport.tcp.WriteProgress;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -35,11 +36,13 @@ public final class WebSocketSession {
     public static final String USER_STREAM = "user";
 
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketSession.class);
+    private static final long STALL_LOOK_MS = 1_000;
 
     /** Whether updates of streams of published client libraries contain the name of the stream. */
     boolean isWrapped;
 
     private final Channel channel;
+    private final WriteProgress output;
     private final StreamFanout fanout;
     /** Concerns only the messages for published client libraries. */
     private final boolean isInMicroseconds;
@@ -54,10 +57,11 @@ public final class WebSocketSession {
     private boolean isFinishing;
     private volatile int moveMs;
     private long activityNs = System.nanoTime();
-    private long stalledSinceNs;
+    private boolean isStallWatched;
 
     WebSocketSession(final Channel channel, final StreamFanout fanout, final boolean isWrapped, final boolean isInMicroseconds) {
         this.channel = channel;
+        output = new WriteProgress(channel);
         this.fanout = fanout;
         this.isWrapped = isWrapped;
         this.isInMicroseconds = isInMicroseconds;
@@ -166,16 +170,11 @@ public final class WebSocketSession {
 
     void onWritability() {
         if (!channel.isWritable()) {
-            stalledSinceNs = System.nanoTime();
-            final long sinceNs = stalledSinceNs;
-            channel.eventLoop().schedule(() -> {
-                if (stalledSinceNs == sinceNs) {
-                    disconnectSlow("it took nothing for " + WebSocketLimits.STALL_MS + " ms");
-                }
-            }, WebSocketLimits.STALL_MS, TimeUnit.MILLISECONDS);
+            if (!isStallWatched) {
+                watchStall();
+            }
             return;
         }
-        stalledSinceNs = 0;
         while (!isClosing && channel.isWritable()) {
             final Update update = pending.poll();
             if (update == null) {
@@ -184,6 +183,20 @@ public final class WebSocketSession {
             write(update);
         }
         channel.flush();
+    }
+
+    private void watchStall() {
+        isStallWatched = !isClosing && channel.isActive() && !channel.isWritable();
+        if (!isStallWatched) {
+            return;
+        }
+        if (output.hasStalled(WebSocketLimits.STALL_MS)) {
+            disconnectSlow("it took nothing for " + WebSocketLimits.STALL_MS + " ms");
+            return;
+        }
+        // A ping waits behind what the client is still reading.
+        onActivity();
+        channel.eventLoop().schedule(this::watchStall, STALL_LOOK_MS, TimeUnit.MILLISECONDS);
     }
 
     boolean isClosing() {

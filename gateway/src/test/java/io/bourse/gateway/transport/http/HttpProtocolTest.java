@@ -10,8 +10,10 @@ import io.bourse.gateway.transport.tcp.ConnectionLimiter;
 import io.bourse.gateway.transport.tcp.EventLoops;
 import io.bourse.gateway.transport.tcp.ListeningPort;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.epoll.Epoll;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,10 +36,13 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 @ExtendWith(LeakWatch.class)
 class HttpProtocolTest {
     private static final String HOST = "Host: localhost\r\n";
+    /** More than the buffers of both sockets hold. */
+    private static final int HUGE_LENGTH = 12 << 20;
     private static final Queue<CompletableFuture<HttpResponse>> SLOW = new ConcurrentLinkedQueue<>();
     private static final Semaphore LARGE_RESPONSES = new Semaphore(0);
 
@@ -72,6 +77,7 @@ class HttpProtocolTest {
                 LARGE_RESPONSES.release();
                 return HttpResponse.jsonText("1".repeat(256 * 1024));
             }),
+            Route.get("/huge", Access.PUBLIC, call -> HttpResponse.jsonText("1".repeat(HUGE_LENGTH))),
             Route.get("/broken", Access.PUBLIC, call -> {
                 throw new IllegalStateException("secret detail");
             }));
@@ -353,7 +359,7 @@ class HttpProtocolTest {
 
     @Test
     void shouldCloseTricklingRequestsAndIdleConnections() throws IOException {
-        final HttpServer hasty = start(new RequestDeadlines.Timing(200, 400, 300), 100);
+        final HttpServer hasty = start(new RequestDeadlines.Timing(200, 400, 300, 10_000), 100);
         try (RawClient idle = new RawClient(hasty.port());
             RawClient trickling = new RawClient(hasty.port());
             RawClient slowBody = new RawClient(hasty.port())) {
@@ -365,6 +371,28 @@ class HttpProtocolTest {
             assertTrue(idle.isClosedByServer());
         } finally {
             hasty.close();
+        }
+    }
+
+    /** The reader needs longer for a third of the kernel's buffer than a stall may last, and than a connection may be idle. */
+    @Test
+    @Tag("protocols")
+    void shouldCloseAReaderThatStallsButNotOneThatIsSlow() throws Exception {
+        assumeTrue(Epoll.isAvailable(), "only then does the kernel tell what it has sent");
+        try (HttpServer hasty = start(new RequestDeadlines.Timing(200, 400, 1_000, 1_500), 100);
+            RawClient slow = new RawClient(hasty.port()); RawClient stalled = new RawClient(hasty.port())) {
+            for (final RawClient client : List.of(slow, stalled)) {
+                client.socket().setReceiveBufferSize(64 * 1024);
+                client.send("GET /huge HTTP/1.1\r\n" + HOST + "\r\n").head();
+            }
+            int length = 0;
+            for (int i = 0; i < 70; i++) {
+                length += slow.in().readNBytes(24 * 1024).length;
+                Thread.sleep(40);
+            }
+
+            assertEquals(HUGE_LENGTH, length + slow.in().readNBytes(HUGE_LENGTH - length).length);
+            assertTrue(stalled.in().readNBytes(HUGE_LENGTH).length < HUGE_LENGTH);
         }
     }
 
