@@ -70,7 +70,7 @@ public final class EventFeedClient {
         while (true) {
             FeedException failure;
             try {
-                final RestClient.Response response = gateways.get(gatewayIndex).get(target);
+                final RestClient.Response response = gateways.get(gatewayIndex).download(target);
                 if (response.isOk()) {
                     return new Page(response.json().path("events").valueStream().toList(), response.text("cursor"),
                         response.json().path("is_current").asBoolean());

@@ -6,6 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -13,12 +14,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -166,20 +170,35 @@ public final class RestClient {
     /** Repeats a POST request every 500 ms while the exchange is busy. The request may be executed more than once. */
     public Response postPatiently(final String target, final Map<String, ?> fields, final int retriesMax)
         throws InterruptedException {
-        Response answer = post(target, fields);
-        for (int i = 0; i < retriesMax && answer.isBusy(); i++) {
+        Response response = post(target, fields);
+        for (int i = 0; i < retriesMax && response.isBusy(); i++) {
             Thread.sleep(RETRY_INTERVAL_MS);
-            answer = post(target, fields);
+            response = post(target, fields);
         }
-        return answer;
+        return response;
     }
 
     /** Sends a request with the signature or token of this client. The body is JSON, or empty. */
     public Response send(final String method, final String target, final String body) {
+        return sendWith(method, target, body, credentialHeaders(method, target, body));
+    }
+
+    /** Like {@link #get}, for a response that may take any time while its bytes keep arriving. */
+    Response download(final String target) {
+        final HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(baseUrl + target));
+        credentialHeaders("GET", target, "").forEach(request::header);
+        final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        final AtomicInteger seenLength = new AtomicInteger();
+        return send(request.build(), () -> seenLength.getAndSet(body.size()) < seenLength.get(), _ -> BodySubscribers.mapping(
+            BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(body::writeBytes)),
+            _ -> body.toString(StandardCharsets.UTF_8)));
+    }
+
+    private Map<String, String> credentialHeaders(final String method, final String target, final String body) {
         if (!credentials.token.isEmpty()) {
-            return sendWith(method, target, body, Map.of("Authorization", "Bearer " + credentials.token));
+            return Map.of("Authorization", "Bearer " + credentials.token);
         }
-        return sendWith(method, target, body, apiKey().isEmpty() ? Map.of() : signatureHeaders(method, target, body));
+        return apiKey().isEmpty() ? Map.of() : signatureHeaders(method, target, body);
     }
 
     /** Sends a request with these headers in place of the signature or token. */
@@ -191,10 +210,14 @@ public final class RestClient {
 
     /** Sends a request as it is. */
     public Response send(final HttpRequest.Builder builder) {
-        final HttpRequest request = builder.build();
+        return send(builder.build(), () -> false, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private Response send(
+        final HttpRequest request, final BooleanSupplier hasProgressed, final HttpResponse.BodyHandler<String> reader) {
         try {
-            final HttpResponse<String> response = Deadline.of(request.timeout().orElse(RESPONSE_TIMEOUT),
-                () -> HTTP.send(request, HttpResponse.BodyHandlers.ofString()));
+            final HttpResponse<String> response =
+                Deadline.of(request.timeout().orElse(RESPONSE_TIMEOUT), hasProgressed, () -> HTTP.send(request, reader));
             observer.accept(response);
             return new Response(response.statusCode(), response.headers(), response.body(), parse(response.body()));
         } catch (final IOException ex) {
