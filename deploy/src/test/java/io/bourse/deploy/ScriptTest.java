@@ -127,6 +127,20 @@ class ScriptTest {
         assertFalse(help.text.matches("(?s).*(JDK|Maven|bourse test|\\./bourse ).*"), help.text);
     }
 
+    @Test
+    void shouldLetOnlyTheOwnerReadWhatACommandWrites() throws Exception {
+        final Path java = Files.createDirectories(temporary.resolve("runtime/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nfor last; do :; done\necho 'the ledger' > \"$last\"\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+        final Path file = temporary.resolve("ledger.csv");
+
+        final Run run =
+            run(Files.copy(SCRIPT, temporary.resolve("bourse")), Map.of(), "export", "ledger", "--out", file.toString());
+
+        assertEquals(0, run.exitCode, run.text);
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+
     private Path fakeJdk(final String name, final String version) throws IOException {
         final Path bin = Files.createDirectories(temporary.resolve(name).resolve("bin"));
         for (final String program : List.of("java", "javac")) {

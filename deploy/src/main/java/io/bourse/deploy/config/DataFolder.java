@@ -165,7 +165,7 @@ public final class DataFolder {
     public void markIdentity(final Optional<Identity> identity) {
         try {
             if (identity.isPresent()) {
-                writeAtomically(root.resolve(KIND), identity.get() == Identity.DEMO ? "demo\n" : "real\n", "rw-r--r--");
+                writeAtomically(root.resolve(KIND), identity.get() == Identity.DEMO ? "demo\n" : "real\n", "rw-------");
             } else {
                 Files.deleteIfExists(root.resolve(KIND));
             }
@@ -212,7 +212,7 @@ public final class DataFolder {
     /** Writes the {@code VERSION} file. */
     public void mark(final int format, final int members) {
         try {
-            writeAtomically(root.resolve("VERSION"), MARK + format + "\n" + MEMBERS + members + "\n", "rw-r--r--");
+            writeAtomically(root.resolve("VERSION"), MARK + format + "\n" + MEMBERS + members + "\n", "rw-------");
             FileSync.sync(root);
         } catch (final IOException e) {
             throw new StartupException("cannot write into " + root + ": " + e, e);
@@ -335,6 +335,8 @@ public final class DataFolder {
         final Path temporary = path.resolveSibling(path.getFileName() + ".new");
         Files.deleteIfExists(temporary);
         Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+        // The mask of the process has removed the rights of others, whom a file with metrics is for.
+        restrict(temporary, permissions);
         try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
             // Otherwise the renamed file may be empty after a power loss.

@@ -171,7 +171,7 @@ public record Settings(
             }
             lines.addAll(memberOptions);
             lines.addAll(gatewayOptions);
-            DataFolder.writeAtomically(file(folder), String.join("\n", lines) + "\n", "rw-r--r--");
+            DataFolder.writeAtomically(file(folder), String.join("\n", lines) + "\n", "rw-------");
         } catch (final IOException e) {
             throw new StartupException("cannot write " + file(folder) + ": " + e, e);
         }

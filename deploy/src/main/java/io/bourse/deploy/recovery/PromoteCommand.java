@@ -103,7 +103,7 @@ public final class PromoteCommand implements Callable<Integer> {
         progress.step("the members run; gateways take orders as soon as they have started");
         final Postgres postgres = Stores.of(host).postgres();
         if (!StandbyProcess.holdsEvents(postgres)) {
-            DataFolder.writeAtomically(folder.databaseClaimed(), "", "rw-r--r--");
+            DataFolder.writeAtomically(folder.databaseClaimed(), "", "rw-------");
         } else if (Files.exists(folder.databaseClaimed())) {
             progress.step("PostgreSQL is restored already");
             return;
@@ -133,7 +133,7 @@ public final class PromoteCommand implements Callable<Integer> {
                 DataFolder.deleteTree(member);
             }
             requireLost(firstSite);
-            DataFolder.writeAtomically(folder.promoted(), Instant.now() + "\n", "rw-r--r--");
+            DataFolder.writeAtomically(folder.promoted(), Instant.now() + "\n", "rw-------");
             FileSync.sync(folder.root());
         }
     }

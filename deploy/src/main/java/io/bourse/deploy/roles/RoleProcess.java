@@ -118,7 +118,7 @@ public record RoleProcess(DataFolder folder, String name) {
 
     private void write(final String suffix, final String text) {
         try {
-            DataFolder.writeAtomically(file(suffix), text, "rw-r--r--");
+            DataFolder.writeAtomically(file(suffix), text, "rw-------");
         } catch (final IOException e) {
             throw new StartupException("cannot write " + file(suffix) + ": " + e, e);
         }

@@ -100,7 +100,7 @@ public final class Servers implements AutoCloseable {
     /** Stores the ports for the next start and for other processes. */
     public void rememberPorts() {
         try {
-            DataFolder.writeAtomically(portsFile(folder), postgres.port() + "\n" + redis.port() + "\n", "rw-r--r--");
+            DataFolder.writeAtomically(portsFile(folder), postgres.port() + "\n" + redis.port() + "\n", "rw-------");
         } catch (final IOException e) {
             throw new StartupException("cannot write into " + folder.run() + ": " + e, e);
         }

@@ -52,6 +52,10 @@ public final class DoctorCommand implements Callable<Integer> {
         final MachineChecks machine = new MachineChecks(report);
         if (host.has(HostRole.MEMBER)) {
             machine.checkDisk(host.file(HostRole.MEMBER, "data-dir"));
+            machine.checkPrivate(host.file(HostRole.MEMBER, "data-dir"));
+        }
+        if (host.has(HostRole.WALLET)) {
+            machine.checkPrivate(host.file(HostRole.WALLET, "wallet-dir"));
         }
         machine.checkSharedMemory();
         machine.checkMembers(host, network.hasReachedMember());
@@ -68,6 +72,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private void checkFolder(final DataFolder folder) {
         final MachineChecks machine = new MachineChecks(report);
         machine.checkDisk(folder.member(0));
+        machine.checkPrivate(folder.root());
         machine.checkSharedMemory();
         final Optional<JsonNode> run = RunFile.read(folder);
         if (run.isEmpty()) {

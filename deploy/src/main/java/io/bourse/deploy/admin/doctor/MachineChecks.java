@@ -20,6 +20,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -107,6 +108,20 @@ final class MachineChecks {
         final String last = HEAP_OPTION.matcher(options).results().map(option -> option.group(1))
             .reduce(DEFAULT_HEAP, (_, later) -> later);
         return SystemUtil.parseSize(HostFile.JAVA_OPTIONS, last);
+    }
+
+    /** Releases up to 0.12.0 wrote files that everybody could read, which only a folder around them then protects. */
+    void checkPrivate(final Path folder) {
+        try {
+            boolean isOpen = Files.isDirectory(folder);
+            for (Path each = isOpen ? folder.toRealPath() : null; isOpen && each != null; each = each.getParent()) {
+                isOpen = Files.getPosixFilePermissions(each).contains(PosixFilePermission.OTHERS_EXECUTE);
+            }
+            report.check(!isOpen, FAILURE, "files", "other users " + (isOpen ? "can" : "cannot") + " enter " + folder,
+                "run chmod 700 " + folder);
+        } catch (final IOException e) {
+            report.remind("files", "the permissions of " + folder + " were not checked: " + e);
+        }
     }
 
     void checkDisk(final Path dataDir) {
