@@ -117,7 +117,7 @@ trap 'stop_second_site; "$BOURSE" down --data data >> commands.log 2>&1' EXIT
   "$BOURSE" load fill --accounts "$ACCOUNTS" --data data
   await is_stored 1000
 } >> commands.log 2>&1
-backup=("$BOURSE" cluster backup --data data --to backup --store store --full-after $((2 * BACKLOG)))
+backup=("$BOURSE" cluster backup --data data --to backup --store store --unsafe-unencrypted --full-after $((2 * BACKLOG)))
 measure "first backup into a store" "${backup[@]}"
 start_second_site >> commands.log 2>&1
 first_event=$(last_event)

@@ -6,6 +6,7 @@ import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.PidFile;
+import io.bourse.deploy.recovery.store.BackupStore;
 import io.bourse.deploy.roles.ControlPort;
 import io.bourse.deploy.roles.MemberState;
 import io.bourse.gateway.transport.identity.Identity;
@@ -24,9 +25,12 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -189,6 +193,20 @@ class CommandsTest {
         final DataFolder single = DataFolder.at(temporary.resolve("single"));
         single.prepare(1);
         assertRefused("has nobody to copy from", "cluster", "replace", "0", "--data", single.root().toString());
+    }
+
+    @Test
+    void shouldNotBeginAStoreWithoutAKey() throws IOException {
+        final Path store = temporary.resolve("store");
+        final Path copy = temporary.resolve("copy");
+        final String[] backup = {"cluster", "backup", "--data", data(), "--to", copy.toString(), "--store", store.toString()};
+        assertRefused("a new store needs a key: make one with (umask 077; openssl rand -hex 32", backup);
+        assertFalse(Files.exists(store) || Files.exists(copy));
+
+        // With the option, or with an earlier backup, the command gets as far as looking for the exchange.
+        assertRefused(data(), Stream.concat(Stream.of(backup), Stream.of("--unsafe-unencrypted")).toArray(String[]::new));
+        new BackupStore(store.toString(), Map.of(), null, null).add(Files.createDirectory(copy), Instant.EPOCH, "earlier");
+        assertRefused(data(), backup);
     }
 
     private void assertRefused(final String expected, final String... arguments) {

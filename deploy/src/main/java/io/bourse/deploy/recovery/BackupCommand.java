@@ -57,6 +57,10 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private StoreKeyOption key = new StoreKeyOption();
 
+    @Option(names = "--unsafe-unencrypted", description = "Begins a store without --key-file. Whoever can read it then has the "
+        + "customers' data, and for a data folder also the master key and an operator's secret.")
+    private boolean isUnencrypted;
+
     @Option(names = "--metrics-file", paramLabel = "FILE", description = "After a complete backup, writes its time there for "
         + "the textfile collector of the node exporter. Implies --once.")
     private Path metricsFile;
@@ -79,11 +83,11 @@ public final class BackupCommand implements Callable<Integer> {
     public Integer call() {
         final BackupFolder backup = validFolder();
         isOnce |= location != null || metricsFile != null;
+        final BackupStore store = location == null ? null : openStore();
         final MemberCopy members = target.host().map(host -> MemberCopy.of(host, progress))
             .orElseGet(() -> MemberCopy.ofRunning(target.folder(), progress));
         try (BackupWriter writer = new BackupWriter(members, Stores.of(target).postgres(), progress, () -> false)) {
             Runtime.getRuntime().addShutdownHook(new Thread(writer::close, "backup-stop"));
-            final BackupStore store = location == null ? null : key.open(location, target);
             Files.createDirectories(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             try (FileChannel lock = backup.openLock()) {
                 if (lock.tryLock() == null) {
@@ -94,9 +98,28 @@ public final class BackupCommand implements Callable<Integer> {
         } catch (final CancellationException stopped) {
             return isOnce ? 1 : 0;
         } catch (final IOException | NodeException | IllegalArgumentException e) {
-            throw new StartupException("the backup has failed; earlier ones remain valid: " + Failures.text(e), e);
+            throw failure(e);
         }
         return 0;
+    }
+
+    /** A store that was begun without a key goes on, because its backups must not stop at an upgrade. */
+    private BackupStore openStore() {
+        try {
+            final BackupStore store = key.open(location, target);
+            if (!key.isGiven() && !isUnencrypted && store.times().isEmpty()) {
+                throw new StartupException("a new store needs a key: make one with (umask 077; openssl rand -hex 32 > " +
+                    "backup-key), and add --key-file backup-key. Keep a copy offline, away from this host and the store, " +
+                    "because nothing can be restored without it. For a trial, --unsafe-unencrypted does without a key");
+            }
+            return store;
+        } catch (final IOException | IllegalArgumentException e) {
+            throw failure(e);
+        }
+    }
+
+    private static StartupException failure(final Exception cause) {
+        return new StartupException("the backup has failed; earlier ones remain valid: " + Failures.text(cause), cause);
     }
 
     private BackupFolder validFolder() {
@@ -110,6 +133,9 @@ public final class BackupCommand implements Callable<Integer> {
         }
         if (isRepair && location == null) {
             throw new StartupException("--repair needs --store");
+        }
+        if (isUnencrypted && (location == null || key.isGiven())) {
+            throw new StartupException("--unsafe-unencrypted is for a --store without --key-file");
         }
         key.requireNoneUnless(location != null);
         return backup;
@@ -186,6 +212,9 @@ public final class BackupCommand implements Callable<Integer> {
         }
         progress.step(String.format(Locale.ROOT, "added %,d bytes to %s, which has backups from %s to %s",
             addedLength, location, store.times().first(), header.time()));
+        if (!key.isGiven()) {
+            progress.say("Whoever can read this store has all its data. Begin a new one with --key-file, and then delete it.");
+        }
     }
 
     private void report() throws IOException {

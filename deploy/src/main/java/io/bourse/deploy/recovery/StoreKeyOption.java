@@ -12,12 +12,16 @@ import java.nio.file.Path;
 /** The key of a store of backups. */
 final class StoreKeyOption {
     @Option(names = "--key-file", paramLabel = "FILE", description = "Key that encrypts and authenticates the store: 64 "
-        + "hexadecimal digits, as from openssl rand -hex 32. Keep a copy elsewhere. Default: the store is not encrypted")
+        + "hexadecimal digits, as from openssl rand -hex 32. Keep a copy elsewhere. A new store needs one.")
     private Path file;
 
     BackupStore open(final String location, final TargetOption target) throws IOException {
         return new BackupStore(
             location, System.getenv(), file, target.host().map(host -> host.caFile(HostRole.OPERATOR)).orElse(null));
+    }
+
+    boolean isGiven() {
+        return file != null;
     }
 
     void requireNoneUnless(final boolean hasStore) {

@@ -87,8 +87,8 @@ final class RecoveryOperator {
             DataFolder.deleteTree(copy);
         }
         final Instant began = Instant.now();
-        run(active.first(), "cluster", "backup", "--to", copy.toString(), "--store", store(), "--full-after",
-            random.nextInt(3) == 0 ? "0" : "3000000");
+        run(active.first(), "cluster", "backup", "--to", copy.toString(), "--store", store(), "--unsafe-unencrypted",
+            "--full-after", random.nextInt(3) == 0 ? "0" : "3000000");
         backupBegan = began;
     }
 

@@ -41,7 +41,8 @@ class HistorySystemTest {
             final String data = exchange.data().toString();
             final String backup = data + "-backup";
             final String store = data + "-store";
-            final String[] backUp = {"cluster", "backup", "--to", backup, "--store", store, "--keep-days", "7"};
+            final String[] backUp = {"cluster", "backup", "--to", backup, "--store", store, "--keep-days", "7",
+                "--unsafe-unencrypted"};
             exchange.command(backUp).ok();
             final RestClient user = RestClient.anonymous(exchange.url()).newUser();
             assertTrue(exchange.command(backUp).ok().output().contains("incremental"));

@@ -106,7 +106,8 @@ final class RecoverySystemTest {
             exchange.up();
             backUp(exchange, "a", store);
             assertNoRoom(exchange, small, "cluster", "backup", data, "--once", "--to=" + small.resolve("folder"));
-            assertNoRoom(exchange, small, "cluster", "backup", data, "--to=" + folder, "--store=" + small.resolve("store"));
+            assertNoRoom(exchange, small, "cluster", "backup", data, "--to=" + folder, "--store=" + small.resolve("store"),
+                "--unsafe-unencrypted");
             assertNoRoom(exchange, small, "check", "backups", data, "--store=" + store, "--restore", "--work-dir=" + small);
             assertNoRoom(exchange, small, "cluster", "restore", "--data=" + small.resolve("data"), "--from=" + folder);
         }
@@ -132,7 +133,8 @@ final class RecoverySystemTest {
     }
 
     private static void backUp(final ExchangeProcess exchange, final String folder, final String store) {
-        exchange.command("cluster", "backup", "--to", exchange.data().resolveSibling(folder).toString(), "--store", store).ok();
+        exchange.command("cluster", "backup", "--to", exchange.data().resolveSibling(folder).toString(), "--store", store,
+            "--unsafe-unencrypted").ok();
     }
 
     private static void order(final ExchangeProcess exchange, final String clientOrderId) {
