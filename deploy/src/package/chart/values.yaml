@@ -7,8 +7,10 @@ replicas: {member: 3, gateway: 2, consumer: 2}
 secrets: {member: null, gateway: null, consumer: null}
 # Options of bourse.conf for all roles that know them, such as {leader-timeout: 2000}.
 options: {}
-# Networks of the ingress controller, such as [10.244.0.0/16]. Without them all users share the limits of its address.
+# Networks of the ingress controller, such as [10.244.0.0/16]. A service of the type ClusterIP requires them.
 trustedProxies: []
+# For a trial, this does without them, and all users then share the address of the ingress and its limits.
+unsafeSharedClientAddress: false
 # TCP ports of the binary protocol and of FIX, such as 9080 and 9090.
 binaryPort: null
 fixPort: null

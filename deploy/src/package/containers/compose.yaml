@@ -1,6 +1,8 @@
 # An exchange on one machine with a container for each part. In the unpacked archive that ./bourse package makes:
 #   docker compose --file containers/compose.yaml up --build
-# The exchange is at http://127.0.0.1:8080, Grafana at http://127.0.0.1:3000 (admin, admin). Needs Docker Compose 2.23.1 or later.
+# The exchange is at http://127.0.0.1:8080, and Grafana at http://127.0.0.1:3000. This shows the password of its user admin:
+#   docker compose --file containers/compose.yaml exec grafana cat /var/lib/grafana/admin-password
+# It needs Docker Compose 2.23.1 or later.
 name: bourse
 
 x-role: &role
@@ -29,6 +31,7 @@ services:
     command:
       - |
         [ ! -e /etc/bourse/hosts ] || exit 0
+        umask 077
         od -An -N16 -tx8 /dev/urandom | tr -d ' ' > /etc/bourse/postgres-password
         bourse cluster init --members member-0,member-1,member-2 --gateways gateway --consumers persistence,market-data \
           --postgres-url jdbc:postgresql://postgres:5432/bourse --postgres-password-file /etc/bourse/postgres-password \
@@ -82,6 +85,13 @@ services:
     image: grafana/grafana:12.1.0
     restart: unless-stopped
     ports: ['127.0.0.1:3000:3000']
+    environment: {GF_SECURITY_ADMIN_PASSWORD__FILE: /var/lib/grafana/admin-password}
+    # Grafana reads the password when it creates its database.
+    entrypoint: [/bin/bash, -euc]
+    command:
+      - |
+        [ -s /var/lib/grafana/admin-password ] || (umask 077; head -c 18 /dev/urandom | base64 > /var/lib/grafana/admin-password)
+        exec /run.sh
     configs:
       - {source: grafana-datasource, target: /etc/grafana/provisioning/datasources/bourse.yaml}
       - {source: grafana-dashboards, target: /etc/grafana/provisioning/dashboards/bourse.yaml}

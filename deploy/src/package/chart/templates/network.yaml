@@ -1,6 +1,11 @@
 {{- $all := dict "app.kubernetes.io/name" "bourse" "app.kubernetes.io/instance" .Release.Name }}
 {{- $member := merge (dict "app.kubernetes.io/component" "member") $all }}
 {{- $gateway := merge (dict "app.kubernetes.io/component" "gateway") $all }}
+{{- $hasProxies := or .Values.trustedProxies (dig "trusted-proxies" "" (.Values.options | default dict)) }}
+{{- $expectsIngress := eq .Values.service.type "ClusterIP" }}
+{{- if and $expectsIngress (not $hasProxies) (not .Values.unsafeSharedClientAddress) }}
+{{- fail "all users would share the address of the ingress and its limits: name its networks, as in --set 'trustedProxies={10.244.0.0/16}', or for a trial set unsafeSharedClientAddress=true" }}
+{{- end }}
 # The service for clients. Terminate TLS in front of it.
 apiVersion: v1
 kind: Service
@@ -10,6 +15,10 @@ metadata:
   annotations: {{ toJson .Values.service.annotations }}
 spec:
   type: {{ .Values.service.type }}
+  {{- if not (or $expectsIngress $hasProxies) }}
+  # Otherwise a node would replace the address of a client with its own.
+  externalTrafficPolicy: Local
+  {{- end }}
   selector: {{ toJson $gateway }}
   ports:
     - {name: http, port: 80, targetPort: 8080}

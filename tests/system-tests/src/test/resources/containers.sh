@@ -138,6 +138,7 @@ has_restarted() { # container
 # repeat the init container with the policy Always, publish all ports, and fail at the variable POD_IP.
 pods_of_chart() {
   helm template bourse chart --set image="$(sed -n 's/^  image: //p' containers/compose.yaml)" \
+    --set 'trustedProxies={10.244.0.0/16}' \
     | kubectl label --local --filename - --output json podman=true \
     | jq -r 'select(.kind == "StatefulSet") | .metadata.name as $set | .spec as $spec
       | range(if $set == "bourse-member" then 3 else 1 end) | "\($set)-\(.)" as $pod
@@ -208,6 +209,7 @@ build_images
 up
 curl --noproxy '*' -sf http://127.0.0.1:8080/api/v1/ready
 compose exec -T gateway bourse status --config $CONFIG
+test "$(podman exec $GATEWAY stat -c %a /etc/bourse/postgres-password)" = 600
 open_market
 trade
 kill_leader bourse-member-%s-1

@@ -77,6 +77,10 @@ nodeSelector: {disk: ssd}
 tolerations: [{key: exchange, operator: Exists}]
 backup: {store: 's3://backups/bourse'}
 TEXT
+if helm template bourse "$CHART" > /dev/null 2> refusal; then exit 1; fi
+grep -q trustedProxies= refusal
+helm template bourse "$CHART" --set unsafeSharedClientAddress=true > /dev/null
+helm template bourse "$CHART" --set service.type=LoadBalancer | grep 'externalTrafficPolicy: Local'
 helm lint --strict "$CHART" --values values.yaml --set podMonitor.enabled=true
 helm template bourse "$CHART" --values values.yaml | kubectl apply --dry-run=server --validate=strict --warnings-as-errors --filename -
 helm install bourse "$CHART" --values values.yaml
