@@ -29,7 +29,7 @@ run_chaos() {
         || skip_chaos "namespaces or bridges are not allowed here" ;;
   esac
   build_chaos >&2
-  jar_path="$(echo "$TARGET"/bourse-deploy-*.jar):$TARGET/lib/*:$classes:$ROOT/testing/target/classes:$ROOT/engine/target/test-classes:$ROOT/cluster-node/target/test-classes"
+  jar_path="$(echo "$TARGET"/bourse-deploy-*.jar):$TARGET/lib/*:$classes:$ROOT/tests/testing/target/classes:$ROOT/engine/target/test-classes:$ROOT/cluster-node/target/test-classes"
   use_aot_cache || true
   # All processes, mounts and networks in the namespace are removed when its init process exits. That process only
   # waits for Java and reaps orphans.
