@@ -102,7 +102,7 @@ class FillTrials {
         return equity >= maintenance && !drainsStaleMargin || isNoLessSafe ? null : CloseReason.INSUFFICIENT_MARGIN;
     }
 
-    /** The closed lots of an isolated position take their share of its margin, so only rounding changes the rest's ratio. */
+    /** A fill that reduces an isolated position takes its share of the margin, so only rounding changes the rest's ratio. */
     long rounding(final Position position) {
         return position.isIsolated() ? 1 : 0;
     }

@@ -49,12 +49,12 @@ public final class BinaryLoadClient extends SocketLoadClient {
             final boolean isResting = report.status() == OrderStatus.NEW || report.status() == OrderStatus.PARTIALLY_FILLED;
             // The count of a quote is that of its rejected sides.
             final boolean isAccepted = report.code() == 0 && report.count() == 0;
-            listener.onAnswer(requestIds.remove(report.request()), isAccepted, isResting ? report.orderId() : 0);
+            listener.onResponse(requestIds.remove(report.request()), isAccepted, isResting ? report.orderId() : 0);
         }
 
         @Override
         public void onRequestNotExecuted(final long request, final int code, final int retryAfterMs) {
-            listener.onAnswer(requestIds.remove(request), false, 0);
+            listener.onResponse(requestIds.remove(request), false, 0);
         }
 
         @Override

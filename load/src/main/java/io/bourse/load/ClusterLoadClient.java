@@ -75,7 +75,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     private long inSequence;
     private long newestRequestId = -1;
     private long requestIdAtLogon;
-    private long nextAnswer;
+    private long nextResponse;
     private boolean isLoggedOn;
     private long nextQuestionNs;
     private long nextKeepAliveNs = System.nanoTime();
@@ -153,7 +153,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     public int poll(final Listener answers) {
         listener = answers;
         flush();
-        final long awaited = nextAnswer;
+        final long awaited = nextResponse;
         int work = 0;
         for (int i = 0; i < POLLS_MAX; i++) {
             final int fragments = cluster.pollEgress();
@@ -170,9 +170,9 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
             nextKeepAliveNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
             cluster.sendKeepAlive();
         }
-        if (nextAnswer > awaited && isLoggedOn) {
+        if (nextResponse > awaited && isLoggedOn) {
             nextQuestionNs = nowNs + SILENCE_NS;
-        } else if (nowNs - nextQuestionNs > 0 && (nextAnswer <= newestRequestId || !isLoggedOn)) {
+        } else if (nowNs - nextQuestionNs > 0 && (nextResponse <= newestRequestId || !isLoggedOn)) {
             // The cluster drops answers that a session cannot take, and a new leader does not send the pending answers of
             // its predecessor.
             nextQuestionNs = nowNs + SILENCE_NS;
@@ -261,8 +261,8 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
             throw new LoadException("the cluster rejects gateway id " + gatewayId + ": " + reply.resultCode());
         }
         final long executedRequestId = newestRequestId - (inSequence - reply.lastInSequence());
-        while (nextAnswer <= executedRequestId) {
-            listener.onAnswer(nextAnswer++, true, 0);
+        while (nextResponse <= executedRequestId) {
+            listener.onResponse(nextResponse++, true, 0);
         }
         if (!isLoggedOn) {
             rejectUpTo(newestRequestId);
@@ -277,11 +277,11 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
      * lost.
      */
     private void onResult(final long requestId, final boolean isAccepted, final long orderId) {
-        while (nextAnswer < requestId) {
-            listener.onAnswer(nextAnswer++, true, 0);
+        while (nextResponse < requestId) {
+            listener.onResponse(nextResponse++, true, 0);
         }
-        if (nextAnswer == requestId) {
-            listener.onAnswer(nextAnswer++, isAccepted, orderId);
+        if (nextResponse == requestId) {
+            listener.onResponse(nextResponse++, isAccepted, orderId);
         }
     }
 
@@ -300,8 +300,8 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     }
 
     private void rejectUpTo(final long requestId) {
-        while (nextAnswer <= requestId) {
-            listener.onAnswer(nextAnswer++, false, 0);
+        while (nextResponse <= requestId) {
+            listener.onResponse(nextResponse++, false, 0);
         }
     }
 

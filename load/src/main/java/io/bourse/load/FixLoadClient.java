@@ -57,14 +57,14 @@ final class FixLoadClient extends SocketLoadClient {
                 case "3", "5", "j" -> throw new LoadException(
                     "the gateway rejects a FIX message: " + FixText.readable(message));
                 case "8" -> onReport(message);
-                case "9" -> answer(message, false, 0);
+                case "9" -> response(message, false, 0);
                 default -> {
                     // Heartbeats and other session messages.
                 }
             }
         }
 
-        /** Handles an execution report. The first report about a request is its answer. */
+        /** Handles an execution report. The first report about a request is its response. */
         private void onReport(final String message) {
             switch (field(message, "150")) {
                 case "0" -> {
@@ -72,10 +72,10 @@ final class FixLoadClient extends SocketLoadClient {
                     if ("2".equals(field(message, "54"))) {
                         sellIds.add(orderId);
                     }
-                    answer(message, true, orderId);
+                    response(message, true, orderId);
                 }
-                case "4" -> answer(message, true, 0);
-                case "8" -> answer(message, false, 0);
+                case "4" -> response(message, true, 0);
+                case "8" -> response(message, false, 0);
                 default -> {
                     // Later events of the order, such as fills.
                 }
@@ -114,11 +114,11 @@ final class FixLoadClient extends SocketLoadClient {
         return true;
     }
 
-    private void answer(final String message, final boolean isAccepted, final long orderId) {
+    private void response(final String message, final boolean isAccepted, final long orderId) {
         final String id = field(message, "11");
         // Reports about orders that were cancelled at the end of an earlier session have no client order id of ours.
         if (!id.isEmpty()) {
-            listener.onAnswer(Long.parseLong(id), isAccepted, orderId);
+            listener.onResponse(Long.parseLong(id), isAccepted, orderId);
         }
     }
 }

@@ -62,10 +62,10 @@ public final class LoadAccounts {
     }
 
     /** Waits for the outcome of a request. Throws {@link LoadException} if the request is rejected. */
-    public static Outcome require(final CompletableFuture<Outcome> answer) {
+    public static Outcome require(final CompletableFuture<Outcome> response) {
         final Outcome outcome;
         try {
-            outcome = answer.join();
+            outcome = response.join();
         } catch (final CompletionException e) {
             throw new LoadException("the cluster does not respond (" + e.getCause().getMessage() + "); is the exchange up?", e);
         }

@@ -2,7 +2,7 @@ package io.bourse.load;
 
 /** A client that sends generated load over one protocol of the exchange. Not thread-safe. */
 public interface LoadClient extends AutoCloseable {
-    /** Receives the answers to requests. */
+    /** Receives the responses to requests. */
     interface Listener {
         /**
          * Called when a request is answered.
@@ -11,11 +11,11 @@ public interface LoadClient extends AutoCloseable {
          * @param isAccepted false if the request was rejected
          * @param orderId    id of the order if it now rests in the book; otherwise 0
          */
-        void onAnswer(long requestId, boolean isAccepted, long orderId);
+        void onResponse(long requestId, boolean isAccepted, long orderId);
     }
 
     /**
-     * Sends a request without waiting for the answer.
+     * Sends a request without waiting for the response.
      *
      * @param requestId 0, 1, 2 ... in the order of the calls
      * @return false if the request could not be sent now
@@ -25,11 +25,11 @@ public interface LoadClient extends AutoCloseable {
     /**
      * Passes the received answers to the listener. Does not block.
      *
-     * @return number of answers or other work items processed
+     * @return number of responses or other work items processed
      */
     int poll(Listener listener);
 
-    /** Waits for answers, at most for the given time. */
+    /** Waits for responses, at most for the given time. */
     void await(long timeoutNs);
 
     @Override

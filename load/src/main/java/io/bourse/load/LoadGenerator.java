@@ -14,16 +14,16 @@ import java.util.stream.Stream;
  * requests pending, which measures the maximum throughput.
  */
 public final class LoadGenerator {
-    /** Receives each answer on the sending thread. */
+    /** Receives each response on the sending thread. */
     public interface Observer {
         /**
          * Called when a request is answered.
          *
          * @param dueNs      scheduled time of the request, as {@link System#nanoTime}
-         * @param answeredNs arrival of the answer, as {@link System#nanoTime}
+         * @param answeredNs arrival of the response, as {@link System#nanoTime}
          * @param isAccepted false if the request was rejected
          */
-        void onAnswer(long dueNs, long answeredNs, boolean isAccepted);
+        void onResponse(long dueNs, long answeredNs, boolean isAccepted);
     }
 
     /** Maximum number of pending requests; a power of two. An open loop that reaches it waits. */
@@ -38,7 +38,7 @@ public final class LoadGenerator {
     private static final int NO_ACCOUNT = -1;
 
     private final LoadRequest request = new LoadRequest();
-    private final LoadClient.Listener listener = this::onAnswer;
+    private final LoadClient.Listener listener = this::onResponse;
     private final long[] beginNs = new long[IN_FLIGHT_MAX];
     private final int[] accounts = new int[IN_FLIGHT_MAX];
     private final boolean[] isNewOrder = new boolean[IN_FLIGHT_MAX];
@@ -54,7 +54,7 @@ public final class LoadGenerator {
     private long sent;
     private long answered;
     private long accepted;
-    private long lastAnswerNs;
+    private long lastResponseNs;
     private volatile boolean isStopped;
 
     /** Creates a generator. The caller must close the client. */
@@ -62,7 +62,7 @@ public final class LoadGenerator {
         this(client, mix, (dueNs, answeredNs, isAccepted) -> { });
     }
 
-    /** Creates a generator with an observer of the answers. */
+    /** Creates a generator with an observer of the responses. */
     public LoadGenerator(final LoadClient client, final RequestMix mix, final Observer observer) {
         this.client = client;
         this.mix = mix;
@@ -73,7 +73,7 @@ public final class LoadGenerator {
     /**
      * Sends requests at a fixed rate and waits for all answers.
      *
-     * @throws LoadException if no answer arrives for 30 s
+     * @throws LoadException if no response arrives for 30 s
      */
     public LoadResult atRate(final int perSecond, final long durationNs) {
         windowNs = durationNs / WINDOW_COUNT + 1;
@@ -93,7 +93,7 @@ public final class LoadGenerator {
             work += client.poll(listener);
             if (work == 0) {
                 final long nextNs = sent < total ? startNs + (long) (sent * intervalNs) : Long.MAX_VALUE;
-                waitForAnswers(nextNs);
+                waitForResponses(nextNs);
             }
         }
         return result(perSecond);
@@ -103,7 +103,7 @@ public final class LoadGenerator {
      * Keeps a fixed number of requests pending for the given time, then waits for the remaining answers.
      *
      * @param window number of pending requests, 1 to {@value #IN_FLIGHT_MAX}
-     * @throws LoadException if no answer arrives for 30 s
+     * @throws LoadException if no response arrives for 30 s
      */
     public LoadResult withWindow(final int window, final long durationNs) {
         begin(0);
@@ -115,7 +115,7 @@ public final class LoadGenerator {
             }
             work += client.poll(listener);
             if (work == 0) {
-                waitForAnswers(Long.MAX_VALUE);
+                waitForResponses(Long.MAX_VALUE);
             }
             nowNs = System.nanoTime();
         }
@@ -139,7 +139,7 @@ public final class LoadGenerator {
         answered = 0;
         accepted = 0;
         startNs = System.nanoTime();
-        lastAnswerNs = startNs;
+        lastResponseNs = startNs;
     }
 
     private boolean send(final long intendedNs) {
@@ -163,9 +163,9 @@ public final class LoadGenerator {
         return true;
     }
 
-    private void waitForAnswers(final long nextNs) {
+    private void waitForResponses(final long nextNs) {
         final long nowNs = System.nanoTime();
-        if (sent > answered && nowNs - lastAnswerNs > ANSWER_TIMEOUT_NS) {
+        if (sent > answered && nowNs - lastResponseNs > ANSWER_TIMEOUT_NS) {
             throw new LoadException("no response to " + (sent - answered) + " requests within " +
                 TimeUnit.NANOSECONDS.toSeconds(ANSWER_TIMEOUT_NS) + " s; is the exchange up?");
         }
@@ -178,17 +178,17 @@ public final class LoadGenerator {
         }
     }
 
-    private void onAnswer(final long id, final boolean isAccepted, final long orderId) {
+    private void onResponse(final long id, final boolean isAccepted, final long orderId) {
         final int slot = (int) id & (IN_FLIGHT_MAX - 1);
-        lastAnswerNs = System.nanoTime();
-        final long elapsedNs = Math.clamp(lastAnswerNs - beginNs[slot], 0, LATENCY_NS_MAX);
+        lastResponseNs = System.nanoTime();
+        final long elapsedNs = Math.clamp(lastResponseNs - beginNs[slot], 0, LATENCY_NS_MAX);
         latencyNs.recordValue(elapsedNs);
         if (!windowsNs.isEmpty()) {
             windowsNs.get((int) ((beginNs[slot] - startNs) / windowNs)).recordValue(elapsedNs);
         }
         answered++;
         accepted += isAccepted ? 1 : 0;
-        observer.onAnswer(beginNs[slot], lastAnswerNs, isAccepted);
+        observer.onResponse(beginNs[slot], lastResponseNs, isAccepted);
         if (orderId != 0 && isNewOrder[slot]) {
             mix.onResting(accounts[slot], orderId);
         }
@@ -196,6 +196,6 @@ public final class LoadGenerator {
     }
 
     private LoadResult result(final int wantedRate) {
-        return new LoadResult(wantedRate, sent, answered, accepted, (lastAnswerNs - startNs) / 1e9, latencyNs, windowsNs);
+        return new LoadResult(wantedRate, sent, answered, accepted, (lastResponseNs - startNs) / 1e9, latencyNs, windowsNs);
     }
 }

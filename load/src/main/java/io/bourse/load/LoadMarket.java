@@ -76,10 +76,10 @@ public record LoadMarket(ExchangeAddress exchange, Instrument instrument, long m
      */
     private static JsonNode post(final RestClient rest, final String path, final Map<String, String> fields)
         throws InterruptedException {
-        final RestClient.Response answer = rest.postPatiently(path, fields, RETRIES_MAX);
-        if (!answer.isOk()) {
-            throw new LoadException("the exchange refuses to open accounts: " + answer);
+        final RestClient.Response response = rest.postPatiently(path, fields, RETRIES_MAX);
+        if (!response.isOk()) {
+            throw new LoadException("the exchange refuses to open accounts: " + response);
         }
-        return answer.json();
+        return response.json();
     }
 }

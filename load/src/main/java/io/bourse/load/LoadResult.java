@@ -11,8 +11,8 @@ import java.util.List;
  * @param sent       number of requests sent
  * @param answered   number of requests answered
  * @param accepted   number of requests accepted
- * @param seconds    time from the first request to the last answer
- * @param latencyNs  latency from the scheduled time of a request to its answer, in ns
+ * @param seconds    time from the first request to the last response
+ * @param latencyNs  latency from the scheduled time of a request to its response, in ns
  * @param windowsNs  the same for each tenth of the schedule; empty without a target rate
  */
 public record LoadResult(

@@ -121,7 +121,7 @@ final class Replay {
         return latencyNs;
     }
 
-    /** Number of answers by kind of message and result code. */
+    /** Number of responses by kind of message and result code. */
     Map<String, Long> results() {
         return results;
     }
@@ -153,7 +153,7 @@ final class Replay {
         final boolean isBuy = entry == NEVER_ENTERED ? flow.isBuy(index) : (entry & 1) == 0;
         final long accountId = isBuy ? buyAccountId : sellAccountId;
         final long submittedNs = System.nanoTime();
-        final CompletableFuture<Outcome> answer = switch (type) {
+        final CompletableFuture<Outcome> response = switch (type) {
             case OrderFlow.NEW -> requests.newOrder(
                 accountId, instrument.instrumentId(), isBuy ? Side.BUY : Side.SELL,
                 NewOrder.limit(flow.isImmediateOrCancel(index) ? TimeInForce.IOC : TimeInForce.GTC,
@@ -167,7 +167,7 @@ final class Replay {
         if (type == OrderFlow.NEW || type == OrderFlow.MODIFY && entry != NEVER_ENTERED) {
             entries.put(orderId, 2L * index + (isBuy ? 0 : 1));
         }
-        answer.whenComplete((outcome, problem) -> onAnswer(type, submittedNs, outcome, problem));
+        response.whenComplete((outcome, problem) -> onResponse(type, submittedNs, outcome, problem));
     }
 
     /**
@@ -179,7 +179,7 @@ final class Replay {
     }
 
     /** Called on the thread of the cluster agent. */
-    private void onAnswer(final int type, final long submittedNs, final Outcome outcome, final Throwable problem) {
+    private void onResponse(final int type, final long submittedNs, final Outcome outcome, final Throwable problem) {
         if (problem != null) {
             failure.compareAndSet(null, problem);
         } else {

@@ -47,7 +47,7 @@ public final class RestLoadClient extends SocketLoadClient {
             received.clear();
             idle.push(this);
             final boolean isAccepted = text.charAt(STATUS_OFFSET) == '2';
-            listener.onAnswer(requestId, isAccepted, isAccepted && isNewOrder ? restingOrderId(text.substring(body)) : 0);
+            listener.onResponse(requestId, isAccepted, isAccepted && isNewOrder ? restingOrderId(text.substring(body)) : 0);
         }
     }
 

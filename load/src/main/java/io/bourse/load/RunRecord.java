@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  * @param startedAt          start time in ISO 8601 format
  * @param messages           number of messages sent
  * @param window             maximum number of pending messages
- * @param seconds            time from the first message to the last answer
+ * @param seconds            time from the first message to the last response
  * @param messagesPerSecond  average throughput
- * @param latencyUs          latency from the submission of a message to its answer, in microseconds by percentile
- * @param results            number of answers by kind of message and result code
+ * @param latencyUs          latency from the submission of a message to its response, in microseconds by percentile
+ * @param results            number of responses by kind of message and result code
  * @param buyAccountId       account of all buy orders
  * @param sellAccountId      account of all sell orders
  * @param firstEventSequence sequence of the last event before the run

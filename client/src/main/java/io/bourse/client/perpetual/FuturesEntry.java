@@ -15,7 +15,7 @@ public record FuturesEntry(
     long eventSequence, long timestampNs, long accountId, int assetId, PositionCause cause, long referenceId, Fill fill,
     long amount, long fee, long walletBalance, Holding after) {
 
-    /** The causes of the entries that close lots of a position which is being liquidated. */
+    /** The causes of the entries that reduce a position which is being liquidated. */
     public static final Set<PositionCause> LIQUIDATIONS = Set.of(PositionCause.LIQUIDATION, PositionCause.TAKEOVER);
 
     /** The lots that the entry has bought or, if negative, sold. The order is 0 if the fill has none. */

@@ -118,8 +118,8 @@ public final class DemoSetup {
     public boolean awaitFreshIndex(final DemoMarket market, final long priceTicks, final long timeoutMs) {
         return Processes.await(() -> {
             reportIndex(market, priceTicks);
-            final Response answer = unsigned.get("/api/v1/perpetuals?symbol=" + market.symbol());
-            return !answer.json().at("/0/is_index_stale").asBoolean(true);
+            final Response response = unsigned.get("/api/v1/perpetuals?symbol=" + market.symbol());
+            return !response.json().at("/0/is_index_stale").asBoolean(true);
         }, timeoutMs);
     }
 
@@ -138,12 +138,12 @@ public final class DemoSetup {
 
     private void user(final String name) throws IOException, InterruptedException {
         if (credentials.of(name).isEmpty()) {
-            final Response answer = unsigned.postPatiently("/api/v1/users", Map.of(), RETRIES_MAX);
-            if (!answer.isOk()) {
-                throw new IOException("cannot create the demo user " + name + ": " + answer);
+            final Response response = unsigned.postPatiently("/api/v1/users", Map.of(), RETRIES_MAX);
+            if (!response.isOk()) {
+                throw new IOException("cannot create the demo user " + name + ": " + response);
             }
-            credentials.put(name, new Credential(answer.json().path("user_id").asString(),
-                answer.json().path("api_key").asString(), answer.json().path("api_secret").asString()));
+            credentials.put(name, new Credential(response.json().path("user_id").asString(),
+                response.json().path("api_key").asString(), response.json().path("api_secret").asString()));
         }
     }
 
@@ -163,9 +163,9 @@ public final class DemoSetup {
 
     private static void require(final RestClient client, final String path, final Map<String, ?> fields)
         throws IOException, InterruptedException {
-        final Response answer = client.postPatiently(path, fields, RETRIES_MAX);
-        if (!answer.isOk() && answer.status() != CONFLICT) {
-            throw new IOException("the exchange rejected POST " + path + " " + fields + ": " + answer);
+        final Response response = client.postPatiently(path, fields, RETRIES_MAX);
+        if (!response.isOk() && response.status() != CONFLICT) {
+            throw new IOException("the exchange rejected POST " + path + " " + fields + ": " + response);
         }
     }
 }

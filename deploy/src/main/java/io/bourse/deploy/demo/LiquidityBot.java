@@ -198,10 +198,10 @@ public final class LiquidityBot implements AutoCloseable {
     }
 
     private void quoteAt(final Market market, final long priceTicks, final boolean isBid, final int lotsMin) throws IOException {
-        final Response answer = certain(market, order(maker, market.definition, isBid, priceTicks,
+        final Response response = certain(market, order(maker, market.definition, isBid, priceTicks,
             random.nextInt(lotsMin, market.definition.quantityLotsMax() + 1), "GTC"));
-        final JsonNode orderId = answer.json().path("order_id");
-        if (answer.isOk() && !orderId.isMissingNode()) {
+        final JsonNode orderId = response.json().path("order_id");
+        if (response.isOk() && !orderId.isMissingNode()) {
             market.quotes.add(new QuoteBoard.Quote(orderId.asString(), isBid, priceTicks));
         }
     }
@@ -226,25 +226,25 @@ public final class LiquidityBot implements AutoCloseable {
             "time_in_force", timeInForce));
     }
 
-    /** Throws if the status of the answer leaves the outcome of the request unknown. */
-    private static Response certain(final Market market, final Response answer) throws IOException {
-        if (answer.status() >= 500 || answer.isBusy()) {
+    /** Throws if the status of the response leaves the outcome of the request unknown. */
+    private static Response certain(final Market market, final Response response) throws IOException {
+        if (response.status() >= 500 || response.isBusy()) {
             market.isUncertain = true;
-            throw new IOException("the exchange responded with " + answer.status() + " in " + market.definition.symbol());
+            throw new IOException("the exchange responded with " + response.status() + " in " + market.definition.symbol());
         }
-        return answer;
+        return response;
     }
 
     private void topUp(final RestClient user, final String name) throws IOException, InterruptedException {
-        final Response answer = user.get("/api/v1/user/balances");
-        if (!answer.isOk()) {
+        final Response response = user.get("/api/v1/user/balances");
+        if (!response.isOk()) {
             return;
         }
         if (isLow(user.get("/api/v1/futures/account").json().path("wallets"), DemoMarket.PERPETUAL.quote(), FULL_MARGIN)) {
             setup.addMargin(name, FULL_MARGIN, UUID.randomUUID().toString());
         }
         for (final Map.Entry<String, String> full : FULL_BALANCES.entrySet()) {
-            if (isLow(answer.json(), full.getKey(), full.getValue())) {
+            if (isLow(response.json(), full.getKey(), full.getValue())) {
                 setup.deposit(name, full.getKey(), full.getValue(), "demo-top-up/" + UUID.randomUUID());
             }
         }

@@ -46,7 +46,7 @@ public final class PlayWallet implements AutoCloseable {
         server.stop(0);
     }
 
-    /** Returns the status of the answer. After any failure the gateway sends the event again. */
+    /** Returns the status of the response. After any failure the gateway sends the event again. */
     private int receive(final HttpExchange request) throws IOException {
         final String body = new String(request.getRequestBody().readNBytes(BODY_LENGTH_MAX), StandardCharsets.UTF_8);
         final String timestamp = request.getRequestHeaders().getFirst("X-TIMESTAMP");
@@ -57,8 +57,8 @@ public final class PlayWallet implements AutoCloseable {
             return 401;
         }
         final String id = RestClient.JSON.readTree(body).path("withdrawal_id").asString();
-        final RestClient.Response answer = custodian.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle"));
+        final RestClient.Response response = custodian.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle"));
         // The withdrawal of a repeated event is no longer pending.
-        return answer.isOk() || "UNKNOWN_WITHDRAWAL".equals(answer.text("code")) ? 204 : 503;
+        return response.isOk() || "UNKNOWN_WITHDRAWAL".equals(response.text("code")) ? 204 : 503;
     }
 }

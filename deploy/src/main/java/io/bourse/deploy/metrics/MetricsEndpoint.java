@@ -64,7 +64,7 @@ public final class MetricsEndpoint {
             final MetricsEndpoint endpoint = new MetricsEndpoint(role, disk);
             final HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 0);
             server.setExecutor(task -> Thread.ofPlatform().daemon().name("metrics").start(task));
-            server.createContext("/", endpoint::answer);
+            server.createContext("/", endpoint::response);
             // The dispatcher inherits the daemon status, so that it does not keep a stopped role alive.
             Thread.ofPlatform().daemon().start(server::start);
         } catch (final IOException e) {
@@ -73,7 +73,7 @@ public final class MetricsEndpoint {
         }
     }
 
-    private synchronized void answer(final HttpExchange exchange) throws IOException {
+    private synchronized void response(final HttpExchange exchange) throws IOException {
         try (exchange) {
             if (!exchange.getRequestURI().getPath().equals(PATH)) {
                 exchange.sendResponseHeaders(NOT_FOUND, -1);

@@ -379,7 +379,7 @@ public final class History implements AutoCloseable {
 
     /**
      * Returns the bars of several markets and intervals up to those that are open, like {@link #klines}: to follow them, ask
-     * again from where the responses end. Each answer has a limited number of bars.
+     * again from where the responses end. Each response has a limited number of bars.
      *
      * @param untilMs {@link Progress#completeUntilMs} of an earlier call
      * @return a response for each request, in the same order

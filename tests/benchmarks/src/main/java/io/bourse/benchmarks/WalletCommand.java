@@ -155,11 +155,11 @@ final class WalletCommand implements Callable<Integer> {
         final String addressId = alice.save("BE", OUTSIDE);
         progress.step(withdrawals + " withdrawals of 1 ether");
         for (int asked = 0; asked < withdrawals;) {
-            final RestClient.Response answer = alice.withdraw("BE", addressId, "1");
-            if (answer.isBusy()) {
+            final RestClient.Response response = alice.withdraw("BE", addressId, "1");
+            if (response.isBusy()) {
                 Processes.pause(BUSY_PAUSE_MS);
             } else {
-                answer.ok();
+                response.ok();
                 asked++;
             }
         }

@@ -73,7 +73,7 @@ final class CrashMarket {
     }
 
     Optional<Sample> sample() {
-        return Optional.of(overview()).filter(Response::isOk).map(answer -> answer.json().at("/perpetuals/0"))
+        return Optional.of(overview()).filter(Response::isOk).map(response -> response.json().at("/perpetuals/0"))
             .map(it -> new Sample(System.currentTimeMillis(), it.path("mark_price").asDouble(), it.path("fund_equity").asDouble(),
             it.path("holder_count").asInt()));
     }
@@ -112,10 +112,10 @@ final class CrashMarket {
         return traders.getLast();
     }
 
-    private static JsonNode require(final Response answer) {
-        if (!answer.isOk()) {
-            throw new StartupException("the exchange rejected a request of the demonstration: " + answer);
+    private static JsonNode require(final Response response) {
+        if (!response.isOk()) {
+            throw new StartupException("the exchange rejected a request of the demonstration: " + response);
         }
-        return answer.json();
+        return response.json();
     }
 }

@@ -71,7 +71,7 @@ abstract class SteadyClient implements AutoCloseable {
     }
 
     final void onResponse(final long dueNs, final boolean isAccepted) {
-        observer.onAnswer(dueNs, System.nanoTime(), isAccepted);
+        observer.onResponse(dueNs, System.nanoTime(), isAccepted);
         answeredDueNs = dueNs;
     }
 

@@ -21,7 +21,7 @@ public final class Timeline implements LoadGenerator.Observer {
     }
 
     @Override
-    public synchronized void onAnswer(final long dueNs, final long answeredNs, final boolean isAccepted) {
+    public synchronized void onResponse(final long dueNs, final long answeredNs, final boolean isAccepted) {
         final int slot = slot(dueNs);
         slowestNs[slot] = Math.max(slowestNs[slot], answeredNs - dueNs);
         failed[slot] += isAccepted ? 0 : 1;
