@@ -182,7 +182,7 @@ class AttackTest {
 
         ok(compatible(here, key, "DELETE", target));
 
-        TestExchange.await(() -> compatible(there, key, "PUT", target).json().path("code").asInt() == -1125);
+        TestExchange.await(() -> compatible(there, key, "PUT", target).json().path("code").asInt(0) == -1125);
     }
 
     @Test

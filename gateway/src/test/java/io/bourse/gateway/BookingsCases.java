@@ -271,7 +271,7 @@ abstract class BookingsCases {
         // Only a correction can take back what was credited before any statement showed its recall.
         final int[] owed = new int[CUSTOMERS.size()];
         all().stream().filter(row -> is(row, "RECALLED"))
-            .forEach(row -> owed[bank.of(row).getFirst().customer()] -= row.path("quantity").asInt());
+            .forEach(row -> owed[bank.of(row).getFirst().customer()] -= row.path("quantity").asDecimal().intValue());
         for (int i = 0; i < owed.length; i++) {
             final int customer = i;
             assertEquals(bank.moves.stream().filter(it -> it.customer() == customer).mapToInt(BankHistory.Move::amount).sum(),
@@ -415,12 +415,14 @@ abstract class BookingsCases {
 
     private Map<String, Integer> differences() {
         return ok(operator.get(path + "/bank-reconciliation")).json().path("bank_differences").valueStream()
-            .collect(Collectors.toMap(each -> each.path("difference_cause").asString(), each -> each.path("quantity").asInt()));
+            .collect(Collectors.toMap(each -> each.path("difference_cause").asString(),
+            each -> each.path("quantity").asDecimal().intValue()));
     }
 
     private int balance(final int customer) {
         return ok(CUSTOMERS.get(customer).get("/api/v1/user/balances")).json().valueStream()
-            .filter(each -> asset.equals(each.path("asset").asString())).mapToInt(each -> each.path("available").asInt()).sum();
+            .filter(each -> asset.equals(each.path("asset").asString()))
+            .mapToInt(each -> each.path("available").asDecimal().intValue()).sum();
     }
 
     private JsonNode read(final String file) {

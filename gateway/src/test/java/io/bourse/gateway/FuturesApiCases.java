@@ -89,7 +89,7 @@ abstract class FuturesApiCases {
         final JsonNode amended = call("PUT v1/order", id + "&quantity=2&priceMatch=QUEUE&modifyId=7");
         final JsonNode cancelled = call("DELETE v1/order", id);
 
-        assertEquals(List.of(990, 7), List.of(amended.get("price").asInt(), amended.get("modifyId").asInt()));
+        assertEquals(List.of(990, 7), List.of(amended.get("price").asDecimal().intValue(), amended.get("modifyId").asInt()));
         assertTrue(amended.get("updateTime").asLong() > entered.get("updateTime").asLong());
         assertEquals(call("GET v1/order", id).get("updateTime"), cancelled.get("updateTime"));
     }
@@ -233,7 +233,8 @@ abstract class FuturesApiCases {
             "&brackets=0:10:50000&source_weights=1&resume_ms=0&mark_clamp_bps=0&taker_fee_ppm=1000", Map.of()).ok();
         feeder.post("/api/v1/admin/index?source=1&price=1000&market=" + asset + "_Q-PERP&timestamp=" +
             (System.currentTimeMillis() - 5), Map.of()).ok();
-        TestExchange.await(() -> feeder.get("/fapi/v1/premiumIndex?symbol=" + asset + "Q").json().path("markPrice").asInt() > 0);
+        TestExchange.await(() ->
+            feeder.get("/fapi/v1/premiumIndex?symbol=" + asset + "Q").json().path("markPrice").asDecimal().intValue() > 0);
     }
 
     private static RestClient trader() throws Exception {

@@ -598,7 +598,8 @@ final class PerpetualsTest {
 
     private void moveIndex(final int price) throws Exception {
         ok(report(feeder, price));
-        TestExchange.await(() -> get(exchange.operator(), "perpetuals?symbol=" + market).at("/0/mark_price").asInt() == price);
+        TestExchange.await(() ->
+            get(exchange.operator(), "perpetuals?symbol=" + market).at("/0/mark_price").asDecimal().intValue() == price);
     }
 
     private RestClient.Response report(final RestClient client, final int price) {

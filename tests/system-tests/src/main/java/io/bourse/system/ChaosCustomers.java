@@ -117,7 +117,8 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
         for (final Customer it : customers) {
             final JsonNode balance = balance(it, ASSET);
             final String name = it.logIn.get("username");
-            if (balance.path("available").asLong() != it.deposited - it.paid || balance.path("locked").asLong() != 0 ||
+            if (balance.path("available").asDecimal().longValue() != it.deposited - it.paid || balance.path("locked")
+                .asDecimal().longValue() != 0 ||
                 wallet.paidTo(name) != it.paid) {
                 violations.add("I18 " + name + " has deposited " + it.deposited + " and withdrawn " + it.paid + ", was paid " +
                     wallet.paidTo(name) + ", and has " + balance);
@@ -182,7 +183,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
 
     private void payOnChain(final Customer it, final long quantity) {
         final String asset = ChaosChain.ASSETS.get(random.nextInt(ChaosChain.ASSETS.size()));
-        if (random.nextInt(3) == 0 || quantity > balance(it, asset).path("available").asLong()) {
+        if (random.nextInt(3) == 0 || quantity > balance(it, asset).path("available").asDecimal().longValue()) {
             chain.deposit(it.userId, asset,
                 answer(at -> it.key.at(at).get("/api/v1/user/deposit-address?asset=" + asset)).text("address"), 2 * quantity);
         } else {
@@ -251,7 +252,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     private void tellOutcomes() {
         for (final JsonNode event : wallet.takeUntold()) {
             final Map<String, ?> outcome =
-                Map.of("outcome", ChaosWallet.pays(event.path("quantity").asLong()) ? "settle" : "reject");
+                Map.of("outcome", ChaosWallet.pays(event.path("quantity").asDecimal().longValue()) ? "settle" : "reject");
             answer(at -> custodian.at(at).post("/api/v1/admin/withdrawals/" + event.path("withdrawal_id").asString(), outcome),
                 200, 404);
         }

@@ -76,7 +76,7 @@ final class ChaosWallet implements AutoCloseable {
 
     private synchronized void onEvent(final JsonNode event) {
         final JsonNode before = events.putIfAbsent(event.path("event_id").asString(), event);
-        final long quantity = event.path("quantity").asLong();
+        final long quantity = event.path("quantity").asDecimal().longValue();
         if (before == null) {
             untold.add(event);
             if (pays(quantity)) {

@@ -393,7 +393,8 @@ final class PerpetualsSystemTest {
             .asString());
         // The bot has about 21 million in spot and 10 million in futures.
         assertEquals(31e12, bot.get("/api/v1/user/reserves").ok().json().path("leaves").valueStream().filter(leaf ->
-            "USDC".equals(leaf.path("asset").asString())).mapToLong(leaf -> leaf.path("units").asLong()).sum(), 1e11);
+            "USDC".equals(leaf.path("asset").asString())).mapToLong(leaf -> leaf.path("units").asDecimal().longValue()).sum(),
+                1e11);
         LostDatabase.rebuild(exchange);
         exchange.awaitReady();
         exchange.command("check", "stores").ok();

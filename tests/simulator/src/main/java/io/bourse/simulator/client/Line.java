@@ -109,7 +109,7 @@ final class Line implements AutoCloseable {
     }
 
     static String v3Code(final JsonNode error) {
-        final int code = error.path("code").asInt();
+        final int code = error.path("code").asInt(0);
         return V3_CODES.getOrDefault(code, Integer.toString(code));
     }
 
