@@ -51,7 +51,7 @@ final class FailoverCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--runs=0", "--warm-up=-1", "--events=x", "--plot=missing/a", "--release=missing"})
+    @ValueSource(strings = {"--runs=0", "--rate=0", "--warm-up=-1", "--events=x", "--plot=missing/a", "--release=missing"})
     void shouldNameAWrongOptionBeforeItStartsAnything(final String option) {
         assertEquals(2, run("failover", option));
         assertTrue(out.toString().lines().findFirst().orElseThrow().contains(option.split("=")[0]), out::toString);

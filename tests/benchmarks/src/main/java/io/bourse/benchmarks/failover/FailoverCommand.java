@@ -25,12 +25,14 @@ import java.util.concurrent.TimeUnit;
 /** {@code ./bourse bench failover}. */
 @Command(
     name = "failover", mixinStandardHelpOptions = true,
-    description = "Sends 1,000 requests/s to three members and two gateways: quotes through the Java client and FIX, and signed "
+    description = "Sends requests to three members and two gateways: quotes through the Java client and FIX, and signed "
         + "REST orders. It reports the slowest request, the failed requests and the cancelled quotes while the leader is "
         + "stopped, killed or silent, and while all members and gateways restart in turn. The exit code is 1 if an "
         + "acknowledged REST order is lost or doubled in PostgreSQL.")
 public final class FailoverCommand implements Callable<Integer> {
     private static final int RUNS_MAX = 9;
+    private static final int RATE_MIN = 50;
+    private static final int RATE_MAX = 2_000;
     private static final int WARM_UP_SECONDS_MAX = 600;
 
     @Spec
@@ -46,6 +48,10 @@ public final class FailoverCommand implements Callable<Integer> {
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5",
         description = "How often each event happens. Default: ${DEFAULT-VALUE}")
     private int runs;
+
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
+        description = "Requests per second, best a multiple of " + RATE_MIN + ". Default: ${DEFAULT-VALUE}")
+    private int rate;
 
     @Option(names = "--events", split = ",", paramLabel = "EVENT", defaultValue = "stop,kill,silence,restart",
         description = "The events to measure. Default: ${DEFAULT-VALUE}")
@@ -68,7 +74,7 @@ public final class FailoverCommand implements Callable<Integer> {
         final Optional<Series> reference =
             release == null ? Optional.empty() : Optional.of(measure(release.resolve("bourse"), progress));
         final Series current = measure(script, progress);
-        final FailoverReport report = new FailoverReport(current, reference);
+        final FailoverReport report = new FailoverReport(rate, current, reference);
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
             out.println(report.json().toPrettyString());
@@ -87,7 +93,7 @@ public final class FailoverCommand implements Callable<Integer> {
             final String name = exchange.version();
             progress.step("starting " + name + " in " + exchange.folder().root());
             exchange.start(FailoverRun.GATEWAYS);
-            try (FailoverRun run = new FailoverRun(exchange, TimeUnit.SECONDS.toMillis(warmUpSeconds), progress)) {
+            try (FailoverRun run = new FailoverRun(exchange, rate, TimeUnit.SECONDS.toMillis(warmUpSeconds), progress)) {
                 final List<Sample> samples = new ArrayList<>();
                 for (final FailoverEvent event : events) {
                     for (int i = 0; i < runs; i++) {
@@ -102,6 +108,7 @@ public final class FailoverCommand implements Callable<Integer> {
     private void validate() {
         try {
             ClusterOptions.requireRange("--runs", runs, 1, RUNS_MAX, "");
+            ClusterOptions.requireRange("--rate", rate, RATE_MIN, RATE_MAX, "");
             ClusterOptions.requireRange("--warm-up", warmUpSeconds, 0, WARM_UP_SECONDS_MAX, " seconds");
         } catch (final IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The results of this tree, and of a release if one was measured, as a table, as JSON and as a picture. */
-record FailoverReport(Series current, Optional<Series> release) {
+record FailoverReport(int rate, Series current, Optional<Series> release) {
     private static final int POINTS_MAX = 600;
 
     /** The samples of one exchange. */
@@ -53,7 +53,7 @@ record FailoverReport(Series current, Optional<Series> release) {
     }
 
     ObjectNode json() {
-        final ObjectNode json = RestClient.JSON.createObjectNode().put("requestsPerSecond", FailoverRun.RATE);
+        final ObjectNode json = RestClient.JSON.createObjectNode().put("requestsPerSecond", rate);
         release.ifPresent(series -> json.put("release", series.name()));
         json.set("orders", RestClient.JSON.valueToTree(current.orders()));
         final ObjectNode events = json.putObject("events");
@@ -70,8 +70,7 @@ record FailoverReport(Series current, Optional<Series> release) {
 
     void print(final PrintWriter out) {
         out.printf(Locale.ROOT,
-            "The slowest of %,d requests/s as the median of the runs, and the other figures as their sums:%n%n",
-            FailoverRun.RATE);
+            "The slowest of %,d requests/s as the median of the runs, and the other figures as their sums:%n%n", rate);
         out.printf("%-8s %-14s %12s %8s %17s %10s %7s%n", "", "", "slowest, ms", "failed", "cancelled quotes", "elections",
             release.isPresent() ? "ratio" : "");
         json().path("events").forEachEntry((name, row) -> {

@@ -22,11 +22,9 @@ import java.util.stream.IntStream;
 /** Keeps makers and takers trading at both gateways of an exchange, and lets events happen to it. */
 final class FailoverRun implements AutoCloseable {
     static final int GATEWAYS = 2;
-    /** Of each protocol, one maker begins at each gateway. */
-    private static final int QUOTES_PER_SECOND = 200;
-    private static final int TAKERS = 20;
+    /** Of each protocol, one maker begins at each gateway. Each maker has one share of the rate, and the takers have one. */
+    private static final int SHARES = 2 * GATEWAYS + 1;
     private static final int TAKES_PER_SECOND = 10;
-    static final int RATE = 2 * GATEWAYS * QUOTES_PER_SECOND + TAKERS * TAKES_PER_SECOND;
     /** An event includes this time after its end, in which its effects may still arrive. */
     private static final long AFTERMATH_MS = 3_000;
     /** A client has caught up if its newest response is for a request this recent. A taker's requests are 100 ms apart. */
@@ -47,7 +45,7 @@ final class FailoverRun implements AutoCloseable {
         long elections) {
     }
 
-    FailoverRun(final MeasuredExchange exchange, final long warmUpMs, final Progress progress)
+    FailoverRun(final MeasuredExchange exchange, final int rate, final long warmUpMs, final Progress progress)
         throws IOException, InterruptedException {
         this.exchange = exchange;
         this.warmUpMs = warmUpMs;
@@ -60,11 +58,11 @@ final class FailoverRun implements AutoCloseable {
             final List<Integer> order = IntStream.range(first, first + GATEWAYS).mapToObj(i -> 1 + i % GATEWAYS).toList();
             final RestClient[] makers = market.newUsers(2);
             clients.add(new JavaMaker(
-                order.stream().map(settings::binaryAddress).toList(), makers[0], new Quote(market), QUOTES_PER_SECOND, timeline));
+                order.stream().map(settings::binaryAddress).toList(), makers[0], new Quote(market), rate / SHARES, timeline));
             clients.add(new FixMaker(
-                order.stream().map(settings::fixAddress).toList(), makers[1], new Quote(market), QUOTES_PER_SECOND, timeline));
+                order.stream().map(settings::fixAddress).toList(), makers[1], new Quote(market), rate / SHARES, timeline));
         }
-        for (final RestClient taker : market.newUsers(TAKERS)) {
+        for (final RestClient taker : market.newUsers(rate / SHARES / TAKES_PER_SECOND)) {
             takers.add(new RestTaker(balancer, taker, market, TAKES_PER_SECOND, timeline));
         }
         clients.addAll(takers);
