@@ -386,6 +386,7 @@ class HttpProtocolTest {
                 client.send("GET /huge HTTP/1.1\r\n" + HOST + "\r\n").head();
             }
             int length = 0;
+            // The sleep paces a slow reader, so that the response takes longer than the limits for a stall and for idleness.
             for (int i = 0; i < 70; i++) {
                 length += slow.in().readNBytes(24 * 1024).length;
                 Thread.sleep(40);
