@@ -248,6 +248,7 @@ public final class Accounts {
             case final Command.SetPassword it -> users.setPassword(it);
             case final Command.ResetPassword it -> users.resetPassword(it);
             case final Command.Erase it -> users.erase(it);
+            case final Command.Block it -> users.block(it, funds);
             case final Command.SetRecoveryCodes it -> credentials.setRecoveryCodes(it);
             case final Command.CreateKey it -> credentials.createKey(it);
             case final Command.EndListenKeys it -> credentials.endListenKeys(it);

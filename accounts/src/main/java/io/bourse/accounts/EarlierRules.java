@@ -15,6 +15,7 @@ import java.util.UUID;
 import static io.bourse.engine.RuleLevel.V0_10;
 import static io.bourse.engine.RuleLevel.V0_11;
 import static io.bourse.engine.RuleLevel.V0_12;
+import static io.bourse.engine.RuleLevel.V0_13;
 
 /**
  * Creates the parts that behaved differently in an earlier release (docs/reference/earlier-rules.md). Each overrides today's
@@ -46,7 +47,10 @@ final class EarlierRules {
         if (Codec.precedes(command, Row.Booking.class)) {
             return rules.since(V0_10) || Codec.precedes(command, Row.Listening.class);
         }
-        return rules.since(Codec.precedes(command, Command.ForgetBankDay.class) ? V0_11 : V0_12);
+        if (Codec.precedes(command, Command.Block.class)) {
+            return rules.since(Codec.precedes(command, Command.ForgetBankDay.class) ? V0_11 : V0_12);
+        }
+        return rules.since(V0_13);
     }
 
     Notices notices() {

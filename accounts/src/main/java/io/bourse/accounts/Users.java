@@ -1,10 +1,13 @@
 package io.bourse.accounts;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Command.Block.Kind;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.UserRows.User;
+import io.bourse.engine.AccountBlock;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
 
@@ -135,6 +138,14 @@ final class Users {
         final User user = Refused.found(rows.get(User.class, Index.USER_BY_NAME.path(it.usernameKey())), Refusal.USED);
         mailboxes.use(user.userId(), Row.Notice.Kind.RESET, it.codeId());
         setPassword(new Command.SetPassword(user.userId(), it.passwordHash(), false, it.delayMs()));
+    }
+
+    void block(final Command.Block it, final Funds funds) {
+        final User user = owners.trader(it.userId());
+        final Message.Standing standing = owners.standing(user);
+        final Kind present = standing.isFrozen() ? Kind.FROZEN : standing.isTradingBlocked() ? Kind.TRADING : Kind.NONE;
+        Refused.require(present.compareTo(it.kind()) <= 0 || present.compareTo(it.lifted()) <= 0, Refusal.STRICTER_BLOCK);
+        Refused.requireDone(funds.block(user.accountId(), AccountBlock.valueOf(it.kind().name())));
     }
 
     /** The id and the account stay, because the ledger refers to them. */

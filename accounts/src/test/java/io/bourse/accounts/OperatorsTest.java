@@ -1,11 +1,14 @@
 package io.bourse.accounts;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Command.Block.Kind;
 import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.RuleLevel;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -71,6 +74,17 @@ class OperatorsTest {
             new Command.Verify(bob, 4, ""), new Command.ResumeWithdrawals(), new Command.SetControls(false))) {
             assertEquals("LOOSENS", bench.run(new Command.Strictly(looser)), looser::toString);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FROZEN, TRADING, NONE, STRICTER_BLOCK FROZEN", "FROZEN, NONE, TRADING, STRICTER_BLOCK FROZEN",
+        "TRADING, NONE, NONE, STRICTER_BLOCK TRADING", "TRADING, FROZEN, NONE, OK FROZEN", "FROZEN, FROZEN, NONE, OK FROZEN",
+        "FROZEN, TRADING, FROZEN, OK TRADING", "TRADING, NONE, FROZEN, OK NONE"})
+    void shouldKeepAStricterBlockThatTheSenderDidNotKnow(
+        final Kind present, final Kind next, final Kind known, final String expected) {
+        ok(new Command.Block(alice, present, Kind.NONE));
+
+        assertEquals(expected, bench.run(new Command.Block(alice, next, known)) + " " + bench.engine.account(1).block());
     }
 
     @Test

@@ -16,11 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -32,9 +34,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class RealExchangeTest {
     private static final String PASSWORD = "correct horse";
     private static final String ADMIN = "/api/v1/admin";
+    private static final int RACES = 10;
 
     private static TestExchange exchange;
     private static RestClient anybody;
+    /** A second gateway, at which a saved address can be used at once. */
+    private static RestClient elsewhere;
     private static RestClient first;
     private static RestClient second;
 
@@ -43,6 +48,7 @@ class RealExchangeTest {
         exchange = TestExchange.startAs("signed");
         exchange.defineAssets("BTC", "SUM", "NET");
         anybody = TestExchange.client(exchange.port());
+        elsewhere = TestExchange.client(exchange.gateway(3, "--address-delay", "0", "--sign-ups-per-hour", "1000").port());
         first = exchange.operator();
         second = exchange.newOperator(exchange.port());
     }
@@ -101,6 +107,21 @@ class RealExchangeTest {
         ok(first.post(user + "/level", Map.of("level", 0)));
         refused(409, "APPROVAL_NEEDED", first.post(user + "/level", Map.of("level", 1)));
         ok(service(Users.Scope.VERIFY).post(user + "/level", Map.of("level", 1)));
+    }
+
+    @Test
+    void shouldKeepTheFullBlockOfTwoThatArriveTogether() {
+        final List<String> userIds = Stream.generate(() -> elsewhere.newUser().userId()).limit(RACES).toList();
+        for (final String userId : userIds) {
+            final String block = ADMIN + "/users/" + userId + "/block?blocked=true";
+            final CompletableFuture<Response> weaker =
+                CompletableFuture.supplyAsync(() -> second.post(block + "&trading_only=true", Map.of()));
+            ok(first.post(block, Map.of()));
+            weaker.join();
+        }
+
+        assertEquals(Collections.nCopies(RACES, true), exchange.withUsers(users ->
+            userIds.stream().map(id -> users.user(UUID.fromString(id)).orElseThrow().blocked()).toList()));
     }
 
     @Test

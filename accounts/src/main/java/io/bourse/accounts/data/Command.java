@@ -62,6 +62,16 @@ public sealed interface Command extends Message {
     record Erase(UUID userId) implements Command {
     }
 
+    /**
+     * Sets the block of a user's family. The count of its result is the number of cancelled orders.
+     *
+     * @param lifted the block that the sender may replace by a weaker one. A stricter block stays, and refuses the command.
+     */
+    record Block(UUID userId, Kind kind, Kind lifted) implements Command {
+        /** Each is stricter than the one before it. */
+        public enum Kind { NONE, TRADING, FROZEN }
+    }
+
     /** Adds an API key. */
     record CreateKey(
         String apiKey, UUID userId, byte[] secretNonce, byte[] secretCiphertext, String name, List<String> scopes,

@@ -78,5 +78,7 @@ public enum Refusal {
     /** Bookings were added since the sender has read its statement. */
     STALE_STATEMENT,
     /** An operator has proposed to reject the withdrawal, so it may not have been paid. */
-    REJECTION_WAITS
+    REJECTION_WAITS,
+    /** The user has got a stricter block than the sender knew. */
+    STRICTER_BLOCK
 }

@@ -1,8 +1,8 @@
 package io.bourse.gateway.api.admin;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Command.Block.Kind;
 import io.bourse.client.cluster.ClusterRequests;
-import io.bourse.client.cluster.OperatorRequests.Block;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.api.rest.Done;
 import io.bourse.gateway.api.rest.UserLookup;
@@ -20,8 +20,6 @@ import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.persistence.query.History;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.OPERATE;
@@ -66,19 +64,15 @@ public final class AdminUserResource {
 
     private Changed block(final HttpCall call) {
         final boolean isBlocked = Boolean.parseBoolean(call.parameters().required("blocked"));
-        final Block block = Boolean.parseBoolean(call.parameters().text("trading_only")) ? Block.TRADING : Block.FROZEN;
-        final Users.User before = UserLookup.byId(users, UserLookup.id(call.parameters().required("id")));
-        if (!isBlocked && !before.blocked() && !before.tradingBlocked()) {
-            // A command could lift a block that another operator sets at this moment.
-            call.was("blocked", false);
-            return new Changed("Unblocked User", before.userId().toString(), 0);
-        }
-        return forUser(call, isBlocked ? "Blocked User" : "Unblocked User", user -> {
-            call.was("blocked", user.blocked() || user.tradingBlocked());
-            final Block next = isBlocked ? block : Block.NONE;
-            consents.changeBlock(call, user, next);
-            return cluster.operator().blockAccount(user.accountId(), next);
-        });
+        final boolean isOnlyTrading = Boolean.parseBoolean(call.parameters().text("trading_only"));
+        final Kind next = !isBlocked ? Kind.NONE : isOnlyTrading ? Kind.TRADING : Kind.FROZEN;
+        final Users.User user = UserLookup.byId(users, UserLookup.id(call.parameters().required("id")));
+        final Kind present = user.blocked() ? Kind.FROZEN : user.tradingBlocked() ? Kind.TRADING : Kind.NONE;
+        call.was("blocked", present != Kind.NONE);
+        consents.changeBlock(call, present, next);
+        final long cancelledCount = registry.execute(new Command.Block(user.userId(), next, present)).count();
+        authenticator.forgetFamily(user);
+        return new Changed(isBlocked ? "Blocked User" : "Unblocked User", user.userId().toString(), cancelledCount);
     }
 
     /**
@@ -110,24 +104,17 @@ public final class AdminUserResource {
         final int feeTier = (int) setting(parameters, "fee_tier", FEE_TIER_MAX);
         final int maxOpenOrders = (int) setting(parameters, "max_open_orders", Integer.MAX_VALUE);
         final long maxOpenNotional = setting(parameters, "max_open_notional", Long.MAX_VALUE);
-        return forUser(call, "Set User", user -> {
-            history.accountSettings(user.accountId()).ifPresent(before -> {
-                call.was("trade_group", before.tradeGroup());
-                call.was("fee_tier", before.feeTier());
-                call.was("max_open_orders", before.maxOpenOrders());
-                call.was("max_open_notional", before.maxOpenNotional());
-            });
-            return cluster.operator()
-                .setAccountSettings(user.accountId(), tradeGroup, feeTier, maxOpenOrders, maxOpenNotional);
+        final Users.User user = UserLookup.byId(users, UserLookup.id(parameters.required("id")));
+        history.accountSettings(user.accountId()).ifPresent(before -> {
+            call.was("trade_group", before.tradeGroup());
+            call.was("fee_tier", before.feeTier());
+            call.was("max_open_orders", before.maxOpenOrders());
+            call.was("max_open_notional", before.maxOpenNotional());
         });
-    }
-
-    private Changed forUser(
-        final HttpCall call, final String status, final Function<Users.User, CompletableFuture<Outcome>> command) {
-        final Users.User user = UserLookup.byId(users, UserLookup.id(call.parameters().required("id")));
-        final Outcome outcome = awaitOk(command.apply(user));
+        final Outcome outcome =
+            awaitOk(cluster.operator().setAccountSettings(user.accountId(), tradeGroup, feeTier, maxOpenOrders, maxOpenNotional));
         authenticator.forgetFamily(user);
-        return new Changed(status, user.userId().toString(), outcome.cancelledCount());
+        return new Changed("Set User", user.userId().toString(), outcome.cancelledCount());
     }
 
     /** All settings are set together, so all are required. */

@@ -1,9 +1,8 @@
 package io.bourse.gateway.business.consent;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Command.Block.Kind;
 import io.bourse.client.Instrument;
-import io.bourse.client.cluster.OperatorRequests.Block;
-import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.transport.identity.UserRequest;
 import io.bourse.schema.InstrumentState;
 
@@ -28,10 +27,15 @@ public final class Consents {
         controls.require(call, SECOND_OPERATOR);
     }
 
-    /** Only a block that becomes weaker needs consent. */
-    public void changeBlock(final UserRequest call, final Users.User user, final Block next) {
-        if (next == Block.NONE || user.blocked() && next == Block.TRADING) {
+    /**
+     * Only a block that becomes weaker needs consent. An operator who blocks trading may not know of a full block that another
+     * one has just set, so replacing that needs consent also without strict controls.
+     */
+    public void changeBlock(final UserRequest call, final Kind present, final Kind next) {
+        if (next == Kind.NONE && present != Kind.NONE) {
             controls.require(call, SECOND_OPERATOR_OR_DELAY);
+        } else if (next == Kind.TRADING && present == Kind.FROZEN) {
+            controls.propose(call, SECOND_OPERATOR_OR_DELAY);
         }
     }
 

@@ -82,7 +82,7 @@ public final class StrictControls {
     }
 
     /** Returns only with consent, also without strict controls. */
-    private void propose(final UserRequest call, final Consent consent) {
+    void propose(final UserRequest call, final Consent consent) {
         send(call, consent, proposal -> proposal);
     }
 

@@ -79,6 +79,8 @@ public final class Refusals {
                 "The payment of this withdrawal may have begun, so only the exchange can stop it.");
             case REJECTION_WAITS -> AccountCode.REJECTION_WAITS.error(
                 "An operator has proposed to reject this withdrawal. Approve that, or withdraw the proposal if it was paid.");
+            case STRICTER_BLOCK -> TradingCode.INVALID_STATE.error(
+                "The user has just got a stricter block, which holds. Find out why before you send the request again.");
             case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING, LOOSENS ->
                 TradingCode.INVALID_STATE.error("That is not possible in the present state: " + refusal + ".");
         };

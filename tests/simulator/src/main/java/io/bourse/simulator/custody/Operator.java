@@ -1,13 +1,13 @@
 package io.bourse.simulator.custody;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Command.Block.Kind;
 import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.PaymentState;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Result;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.WaitReason;
-import io.bourse.client.cluster.OperatorRequests.Block;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.orders.IdempotencyIds;
@@ -22,8 +22,10 @@ import io.bourse.wallet.NetworkAgent.Round;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +43,8 @@ final class Operator {
 
     /** The transactions of thieves. */
     final List<String> thefts = new ArrayList<>();
+    /** Only for them can a block of trading rightly follow a full block. */
+    private final Set<UUID> unblocked = new HashSet<>();
     private final World world;
     private final Customers customers;
     private final Promises promises;
@@ -71,8 +75,19 @@ final class Operator {
         world.exchange().registry().execute(command);
     }
 
-    void block(final Users.User user, final Block block) {
-        RequestErrors.awaitOk(world.exchange().requests().operator().blockAccount(user.accountId(), block));
+    /** The other operator blocks trading at the same moment, and does not know of the full block. */
+    void freeze(final Users.User user) {
+        execute(new Command.Block(user.userId(), Kind.FROZEN, Kind.NONE));
+        final boolean isWeakened = world.exchange().registry()
+            .executeUnless(Refusal.STRICTER_BLOCK, new Command.Block(user.userId(), Kind.TRADING, Kind.NONE));
+        if (isWeakened && !unblocked.contains(user.userId())) {
+            scheduler.trace().violation("operators", "A block of trading has replaced a full block.");
+        }
+    }
+
+    void unblock(final Users.User user) {
+        unblocked.add(user.userId());
+        execute(new Command.Block(user.userId(), Kind.NONE, Kind.FROZEN));
     }
 
     void approve(final Row.Payout payout) {
@@ -130,7 +145,7 @@ final class Operator {
         world.exchange().registry().execute(new Command.PauseNetwork(World.NETWORK, false));
         world.exchange().registry().execute(new Command.ResumeWithdrawals());
         for (final Users.User user : customers.users()) {
-            block(user, Block.NONE);
+            unblock(user);
         }
     }
 

@@ -2,7 +2,6 @@ package io.bourse.simulator.custody;
 
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Row;
-import io.bourse.client.cluster.OperatorRequests.Block;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.simulator.Exchange;
 import io.bourse.simulator.chain.BitcoinNode;
@@ -187,7 +186,7 @@ final class WalletFaults {
     }
 
     private Optional<Runnable> freeze(final Users.User user) {
-        return act(() -> operator.block(user, Block.FROZEN)).map(any -> () -> people.ask(() -> operator.block(user, Block.NONE)));
+        return act(() -> operator.freeze(user)).map(any -> () -> people.ask(() -> operator.unblock(user)));
     }
 
     private void pause(final boolean isPaused) {
