@@ -27,7 +27,8 @@ split_history() { # Members 0 and 1 go back to an earlier copy and elect a leade
   done
   await_order
   on 10.0.0.11 <<'STEP'
-bourse api POST "/api/v1/admin/users/$(jq -r .user_id bob.json)/deposit" '{"asset":"USDC","quantity":"77","reference":"late"}' --key alice.json
+deposit="/api/v1/admin/users/$(jq -r .user_id bob.json)/deposit?asset=USDC&quantity=77&reference=late"
+bourse api POST "$deposit" --key alice.json || bourse api POST "$deposit" --key dave.json
 STEP
   await has_orders $(($(wc -l < "$WORK/acknowledged") + 100))
   stop_orders

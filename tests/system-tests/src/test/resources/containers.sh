@@ -107,16 +107,18 @@ api() { # file of a key, method, path, JSON
 }
 
 open_market() {
-  local asset user
-  bourse operator add alice --out /tmp/alice.json --config $CONFIG
-  podman exec $GATEWAY cat /tmp/alice.json > "$WORK/alice"
+  local asset user deposit
+  for user in alice dave; do
+    bourse operator add $user --out /tmp/$user.json --config $CONFIG
+    podman exec $GATEWAY cat /tmp/$user.json > "$WORK/$user"
+  done
   for user in seller buyer; do
     bourse api POST /api/v1/users '{}' --url $URL > "$WORK/$user"
   done
   for asset in SOL:seller USDC:buyer; do
     api alice POST /api/v1/admin/assets '{"symbol":"'"${asset%:*}"'","decimals":6}'
-    api alice POST "/api/v1/admin/users/$(jq -r .user_id "$WORK/${asset#*:}")/deposit" \
-      '{"asset":"'"${asset%:*}"'","quantity":"1000","reference":"'"$asset"'"}'
+    deposit="/api/v1/admin/users/$(jq -r .user_id "$WORK/${asset#*:}")/deposit?asset=${asset%:*}&quantity=1000&reference=1"
+    api alice POST "$deposit" || api dave POST "$deposit"
   done
   api alice POST /api/v1/admin/markets '{"symbol":"SOL_USDC","base":"SOL","quote":"USDC","tick_size":"0.01","step_size":"0.01"}'
   api seller POST /api/v1/order '{"market":"SOL_USDC","side":"SELL","price":"10","quantity":"9"}'

@@ -369,7 +369,10 @@ request_withdrawal() {
   local login='{"username":"carol@example.org","password":"another long password"}' address
   as_carol /users "$login" > "$ADMIN/carol.json"
   on 10.0.0.11 <<'STEP'
-bourse api POST "/api/v1/admin/users/$(jq -r .user_id carol.json)/deposit" '{"asset":"USDC","quantity":"50","reference":"2"}' --key alice.json
+for request in "users/$(jq -r .user_id carol.json)/deposit?asset=USDC&quantity=50&reference=2" \
+  'assets/USDC/withdrawal-limit?approval_above=100'; do
+  bourse api POST "/api/v1/admin/$request" --key alice.json || bourse api POST "/api/v1/admin/$request" --key dave.json
+done
 STEP
   token=$(as_carol /session "$login" | jq -r .token)
   address=$(as_carol /user/addresses '{"asset":"USDC","address":"wallet-of-carol"}' | jq .address_id)

@@ -79,7 +79,7 @@ public final class Accounts {
         notices = earlier.notices();
         addresses = new Addresses(rows, owners, register, notices);
         mailboxes = earlier.mailboxes(addresses, notices);
-        assets = new Assets(rows, owners, register);
+        assets = earlier.assets(register);
         sessions = new Sessions(rows, owners, notices);
         credentials = new Credentials(rows, owners, addresses, notices);
         users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels, notices);

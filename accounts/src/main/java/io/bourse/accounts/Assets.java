@@ -13,13 +13,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The terms on which an asset enters and leaves the exchange. They begin and end with the asset. */
-final class Assets {
+class Assets {
     private final Rows rows;
     private final Owners owners;
-    private final Register register;
 
-    Assets(final Rows rows, final Owners owners, final Register register) {
-        this.register = register;
+    Assets(final Rows rows, final Owners owners) {
         this.rows = rows;
         this.owners = owners;
     }
@@ -27,9 +25,16 @@ final class Assets {
     void define(final Command.DefineAsset it, final Funds funds) {
         Refused.require(it.transferStep() >= 1, RejectReason.INVALID_DEFINITION);
         Refused.requireDone(funds.defineAsset(it.symbol0(), it.symbol1(), it.decimals()));
-        if (it.transferStep() > 1) {
-            rows.put(new Limit(owners.symbol((int) funds.result().subjectId), null, null, null, it.transferStep()));
+        final Long approvalAbove = firstApprovalAbove();
+        final Long step = it.transferStep() > 1 ? it.transferStep() : null;
+        if (approvalAbove != null || step != null) {
+            rows.put(new Limit(owners.symbol((int) funds.result().subjectId), null, approvalAbove, null, step));
         }
+    }
+
+    /** Real money leaves only with two operators, until they agree on a threshold. */
+    Long firstApprovalAbove() {
+        return owners.isReal() ? 0L : null;
     }
 
     /** A payment that waits for a second operator is a use: its amount would mean another quantity with other decimals. */
@@ -65,13 +70,14 @@ final class Assets {
         return Objects.requireNonNullElse(rows.get(Limit.class, Index.LIMIT.path(asset)), Limit.none(asset));
     }
 
-    /**
-     * What one operator may credit in 24 hours under the strict controls. An asset without a threshold has no limit (null) only
-     * while a new exchange is set up.
-     */
+    /** What one operator may credit in 24 hours under the strict controls. Only earlier rules return null, for no limit. */
     Long creditedAloneMax(final String asset) {
-        final Long threshold = limit(asset).depositApprovalAbove();
-        return register.isBeingSetUp() ? threshold : or(threshold, 0L);
+        return or(limit(asset).depositApprovalAbove(), 0L);
+    }
+
+    /** The largest balance that may be imported; null for no limit. */
+    Long importedMax(final String asset) {
+        return limit(asset).importedMax(owners.isStrict(), () -> rows.list(Limit.class, Index.LIMIT.path()));
     }
 
     /** What a user of a level may send out in 24 hours; null for no limit. */

@@ -8,6 +8,7 @@ import io.bourse.engine.Funds;
 import io.bourse.engine.RuleLevel;
 import io.bourse.engine.Rules;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,6 +23,8 @@ import static io.bourse.engine.RuleLevel.V0_13;
  * rule while such a log is replayed.
  */
 final class EarlierRules {
+    private static final Duration SETUP_TIME = Duration.ofHours(24);
+
     final Owners owners;
     private final Rows rows;
     private final Rules rules;
@@ -81,6 +84,26 @@ final class EarlierRules {
                 } else {
                     erase(userId);
                 }
+            }
+        };
+    }
+
+    Assets assets(final Register register) {
+        return new Assets(rows, owners) {
+            @Override
+            Long firstApprovalAbove() {
+                return rules.since(V0_13) ? super.firstApprovalAbove() : null;
+            }
+
+            @Override
+            Long creditedAloneMax(final String asset) {
+                final boolean isSetUp = !rules.since(V0_13) && rows.now().isBefore(register.opened().plus(SETUP_TIME));
+                return isSetUp ? limit(asset).depositApprovalAbove() : super.creditedAloneMax(asset);
+            }
+
+            @Override
+            Long importedMax(final String asset) {
+                return rules.since(V0_13) ? super.importedMax(asset) : limit(asset).depositApprovalAbove();
             }
         };
     }

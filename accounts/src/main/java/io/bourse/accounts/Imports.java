@@ -96,7 +96,7 @@ final class Imports {
             final UUID undoId = ImportIds.ofUndo(it.firstId(), it.attempt() - 1);
             Refused.require(Payments.isUsed(funds, user.accountId(), undoId), Refusal.NOT_DUE);
         }
-        final Long approvalAbove = assets.limit(asset).depositApprovalAbove();
+        final Long approvalAbove = assets.importedMax(asset);
         Refused.require(approvalAbove == null || it.amount() <= approvalAbove, Refusal.APPROVAL_NEEDED);
         Refused.requireDone(funds.deposit(
             user.accountId(), it.assetId(), it.amount(), id.getMostSignificantBits(), id.getLeastSignificantBits()));

@@ -9,14 +9,13 @@ import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.RejectReason;
 
-import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
 /** What concerns the whole exchange: the import, the pause of withdrawals, ids, keys, backups and the audit log. */
 final class Register {
     private static final int ONLY = 1;
-    private static final Duration SETUP_TIME = Duration.ofHours(24);
 
     private final Rows rows;
     private Row.Backups backups = Row.Backups.NONE;
@@ -29,8 +28,8 @@ final class Register {
         return status().opened() != null;
     }
 
-    boolean isBeingSetUp() {
-        return rows.now().isBefore(status().opened().plus(SETUP_TIME));
+    Instant opened() {
+        return status().opened();
     }
 
     boolean areWithdrawalsPaused() {

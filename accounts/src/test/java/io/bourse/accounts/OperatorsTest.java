@@ -60,6 +60,7 @@ class OperatorsTest {
 
     @Test
     void shouldLetOneOperatorOnlyTighten() {
+        ok(new Command.SetLimit(ASSET, null, null, 60L, null));
         for (final Command.Controlled tighter : List.<Command.Controlled>of(new Command.SetLimit(ASSET, 100L, 50L, 50L, null),
             new Command.SetLimit(ASSET, 90L, 50L, null, 1L), level(1, false), level(2, true), level(3, true), level(4, false),
             new Command.SetLevelLimit(2, ASSET, 10L), new Command.Verify(alice, 1, ""), new Command.Verify(bob, 2, ""),
@@ -124,16 +125,49 @@ class OperatorsTest {
     }
 
     @Test
-    void shouldLetOneOperatorCreditAnAssetWithoutAThresholdOnlyDuringTheSetup() {
-        bench.pass(Duration.ofHours(23));
-        assertEquals(List.of(0), needed(new Command.Strictly(pay(first, alice, 900_000, "a"))));
-        bench.pass(Duration.ofHours(1));
-        bench.restart();
-        assertEquals(List.of(1, 0),
-            needed(new Command.Strictly(pay(first, bob, 1, "b")), new Command.Strictly(pay(second, bob, 1, "b"))));
-        assertEquals("LOOSENS", bench.run(new Command.Strictly(new Command.SetLimit(ASSET, null, null, 1L, null))));
-        ok(new Command.Strictly(new Command.SetLimit(ASSET, 100L, 50L, 0L, null)));
-        assertEquals(List.of(900_000L, 1L), balances());
+    void shouldNeedTwoOperatorsForEachPaymentOfANewAssetFromTheFirstMoment() {
+        ok(new Command.DefineAsset('B', 0, 0, 1));
+        final int asset = (int) bench.result.subjectId;
+        for (final Command.SetLimit firstThreshold : List.of(new Command.SetLimit(asset, null, 1L, null, null),
+            new Command.SetLimit(asset, null, null, 1L, null))) {
+            assertEquals("LOOSENS", bench.run(new Command.Strictly(firstThreshold)));
+        }
+        assertEquals(List.of(1, 0), needed(Stream.of(first, second).map(operator ->
+            new Command.Strictly(new Command.Pay(id("a"), false, alice, asset, 9, "a", "a", operator))).toArray(Command[]::new)));
+
+        ok(new Command.AddAddress(alice, asset, Row.Address.OF_USER + bob, "", 0));
+        assertEquals("APPROVAL_NEEDED", bench.run(new Command.Transfer(id("t"), alice, bob, asset, 1, false)));
+        ok(new Command.AddAddress(alice, asset, "outside", "", 0));
+        ok(new Command.Withdraw(id("w"), alice, asset, 1, bench.result.subjectId, true));
+        assertTrue(isHeld(bench.result.subjectId));
+    }
+
+    @Test
+    void shouldImportWithoutAThresholdOnlyWhileNothingLeavesWithoutApproval() {
+        ok(new Command.DefineAsset('B', 0, 0, 1));
+        final int other = (int) bench.result.subjectId;
+        ok(new Command.ImportBalance(id("a"), 0, alice, ASSET, 900_000));
+
+        ok(new Command.SetLimit(other, null, 1L, null, null));
+
+        assertEquals("APPROVAL_NEEDED", bench.run(new Command.ImportBalance(id("b"), 0, bob, ASSET, 1)));
+    }
+
+    @Test
+    void shouldReplayTheFirstDayOfTheEarlierReleaseWithoutThresholds() {
+        final Bench old = new Bench(RuleLevel.V0_12);
+        List.of(new Command.Open(), new Command.DefineAsset('B', 0, 0, 1)).forEach(old::run);
+        IntStream.rangeClosed(1, 3).forEach(i -> old.user(i, i <= 2 ? Row.User.TRADER : "OPERATOR"));
+        old.pass(Duration.ofHours(23));
+        old.run(new Command.Strictly(pay(first, alice, 900_000, "a")));
+        old.pass(Duration.ofHours(1));
+        old.run(new Command.Strictly(pay(first, alice, 1, "b")));
+        assertEquals("MALFORMED", old.run(new Command.Block(alice, Kind.FROZEN, Kind.NONE)));
+
+        old.engine.raiseRuleLevel(RuleLevel.V0_13);
+
+        assertEquals(900_000, old.engine.available(1, ASSET));
+        assertEquals(List.of(), old.find(Index.LIMIT));
     }
 
     @Test

@@ -32,12 +32,14 @@ class ListingTest {
     private static TestExchange exchange;
     private static RestClient anybody;
     private static RestClient operator;
+    private static RestClient second;
 
     @BeforeAll
     static void start() throws Exception {
         exchange = TestExchange.startAs("signed");
         anybody = TestExchange.client(exchange.gateway(2, "--address-delay", "0").port());
         operator = exchange.operator();
+        second = exchange.newOperator(exchange.port());
         TestExchange.await(() -> anybody.get("/api/v1/health").status() == 200);
         for (final String asset : List.of("BTC 8 21000000", "ETH 18 120000000", "DAI 18 5000000000", "USDT 6 10000000000",
             "SHIB 18 590000000000000", "EUR 2 1000000000", "JPY 0 1000000000000")) {
@@ -88,7 +90,8 @@ class ListingTest {
 
         assertEquals("0.01", ok(anybody.get("/api/v1/assets/EUR")).text("transfer_step"));
         assertRefused("INVALID_AMOUNT", "multiple of 0.01 EUR", operator.post(deposit + "10.001", Map.of()));
-        ok(operator.post(deposit + "10.01", Map.of()));
+        operator.post(deposit + "10.01", Map.of()).refused(409);
+        ok(second.post(deposit + "10.01", Map.of()));
         assertRefused("INVALID_AMOUNT", "multiple of 0.01 EUR", session.post(withdraw + "1.001", Map.of()));
         ok(operator.post(ASSETS + "/EUR/withdrawal-limit", Map.of("per_day", "5")));
         assertRefused("DAILY_LIMIT", "5 EUR", session.post(withdraw + "5.01", Map.of()));
@@ -155,8 +158,10 @@ class ListingTest {
     }
 
     private static Response deposit(final RestClient user, final String asset, final String quantity) {
-        return operator.post("/api/v1/admin/users/" + user.userId() + "/deposit",
-            Map.of("asset", asset, "quantity", quantity, "reference", UUID.randomUUID().toString()));
+        final String path = "/api/v1/admin/users/" + user.userId() + "/deposit";
+        final Map<String, ?> fields = Map.of("asset", asset, "quantity", quantity, "reference", UUID.randomUUID().toString());
+        operator.post(path, fields);
+        return second.post(path, fields);
     }
 
     private static BigDecimal available(final RestClient user, final String asset) {

@@ -65,6 +65,7 @@ class LostStoresTest {
     static void start() throws Exception {
         exchange = TestExchange.startAs("signed");
         exchange.defineAssets("COIN", "CASH");
+        exchange.waiveApprovals("COIN");
         exchange.defineMarket("COIN", "CASH");
         final int port = exchange.gateway(2, "--address-delay", "0").port();
         url = "http://localhost:" + port;

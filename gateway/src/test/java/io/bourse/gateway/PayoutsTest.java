@@ -37,7 +37,7 @@ final class PayoutsTest {
         userId = anybody.post("/api/v1/users", logIn).ok().text("user_id");
         customer = anybody.withToken(anybody.post("/api/v1/session", logIn).ok().text("token"));
         exchange.defineAssets("EUR", "P");
-        post(first, "admin/controls?is_strict=true").ok();
+        exchange.waiveApprovals("EUR");
         post(first, "admin/users/" + userId + "/deposit?asset=EUR&quantity=1000&reference=1").ok();
     }
 

@@ -28,6 +28,7 @@ import java.util.stream.StreamSupport;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A new real exchange, which has strict controls. */
 @Tag("protocols")
@@ -46,7 +47,8 @@ class RealExchangeTest {
     @BeforeAll
     static void start() throws Exception {
         exchange = TestExchange.startAs("signed");
-        exchange.defineAssets("BTC", "SUM", "NET");
+        exchange.defineAssets("BTC", "SUM", "NET", "NEW");
+        exchange.waiveApprovals("BTC", "SUM");
         anybody = TestExchange.client(exchange.port());
         elsewhere = TestExchange.client(exchange.gateway(3, "--address-delay", "0", "--sign-ups-per-hour", "1000").port());
         first = exchange.operator();
@@ -110,6 +112,36 @@ class RealExchangeTest {
     }
 
     @Test
+    void shouldNotLetOneOperatorCreateOrReleaseMoneyOnTheFirstDay() {
+        final Map<String, String> logIn = Map.of("username", "accomplice", "password", PASSWORD);
+        final String user = ADMIN + "/users/" + signUp("accomplice");
+        final RestClient session = elsewhere.withToken(ok(elsewhere.post("/api/v1/session", logIn)).text("token"));
+        final String billion = user + "/deposit?asset=NEW&quantity=1000000000&reference=first";
+        final String limit = ADMIN + "/assets/NEW/withdrawal-limit?";
+        for (final String request : List.of(limit + "approval_above=1000000000", limit + "deposit_approval_above=1000000000",
+            ADMIN + "/assets/NEW/bank?account_holder=Me&account_number=1", billion,
+            user + "/fees?asset=NEW&quantity=1&reference=f")) {
+            refused(409, "APPROVAL_NEEDED", first.post(request, Map.of()));
+            assertTrue(proposal(request).path("due").isNull(), "no delay can stand in for the second operator: " + request);
+        }
+        ok(second.post(billion, Map.of()));
+
+        final String friend = elsewhere.newUser().userId();
+        ok(session.post("/api/v1/user/addresses", Map.of("asset", "NEW", "address", "user:" + friend)));
+        refused(409, "APPROVAL_NEEDED", session.post("/api/v1/user/transfer",
+            Map.of("asset", "NEW", "quantity", "1", "to_user_id", friend, "idempotency_key", "t")));
+        final String address =
+            ok(session.post("/api/v1/user/addresses", Map.of("asset", "NEW", "address", "far"))).text("address_id");
+        final String id = ok(session.post("/api/v1/user/withdraw",
+            Map.of("asset", "NEW", "quantity", "1", "address_id", address, "idempotency_key", "w"))).text("withdrawal_id");
+        ok(first.post(ADMIN + "/approvals/" + id, Map.of()));
+        assertEquals(0, ok(first.get(ADMIN + "/withdrawals")).json().size());
+        refused(409, "APPROVAL_NEEDED", first.post(ADMIN + "/withdrawals/" + id, Map.of("outcome", "settle")));
+        ok(second.post(ADMIN + "/approvals/" + id, Map.of()));
+        ok(first.post(ADMIN + "/withdrawals/" + id, Map.of("outcome", "settle")));
+    }
+
+    @Test
     void shouldKeepTheFullBlockOfTwoThatArriveTogether() {
         final List<String> userIds = Stream.generate(() -> elsewhere.newUser().userId()).limit(RACES).toList();
         for (final String userId : userIds) {
@@ -129,6 +161,7 @@ class RealExchangeTest {
         final String off = ADMIN + "/controls?is_strict=false";
         assertEquals("true", ok(first.get(ADMIN + "/controls")).text("is_strict"));
         refused(409, "APPROVAL_NEEDED", first.post(off, Map.of()));
+        assertTrue(proposal(off).get("due").isNull());
         final String path = ADMIN + "/proposals/" + proposal(off).get("proposal_id").asString();
         ok(second.delete(path));
         refused(404, "UNKNOWN_PROPOSAL", second.delete(path));

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** The kinds of {@link Row} that describe deposits, withdrawals and corrections, with their limits and approvals. */
 public interface PaymentRows {
@@ -43,6 +44,17 @@ public interface PaymentRows {
         /** Those of an asset without a row. */
         public static Limit none(final String asset) {
             return new Limit(asset, null, null, null, null);
+        }
+
+        /**
+         * The largest balance that may be imported; null for no limit. Under strict controls, a missing threshold counts as 0
+         * once any asset can leave without approval, because a balance can be traded into that asset.
+         */
+        public Long importedMax(final boolean isStrict, final Supplier<List<Limit>> ofAllAssets) {
+            if (depositApprovalAbove != null || !isStrict) {
+                return depositApprovalAbove;
+            }
+            return ofAllAssets.get().stream().anyMatch(it -> it.approvalAbove != null && it.approvalAbove > 0) ? 0L : null;
         }
 
         /** The step of deposits and withdrawals; at least 1. */

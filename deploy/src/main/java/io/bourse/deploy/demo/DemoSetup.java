@@ -45,6 +45,12 @@ public final class DemoSetup {
         this.credentials = credentials;
     }
 
+    /** Runs the setup on a production exchange, whose thresholds only two operators can raise. */
+    public void runWith(final RestClient secondOperator) throws IOException, InterruptedException {
+        new TreeMap<>(DemoMarket.ASSETS).forEach(new TwoOperators(client(OPERATOR), secondOperator)::listWithoutApprovals);
+        run();
+    }
+
     /** Runs the setup and marks it as complete in the credentials. */
     public void run() throws IOException, InterruptedException {
         final RestClient operator = client(OPERATOR);

@@ -2,6 +2,7 @@ package io.bourse.deploy.local;
 
 import io.bourse.accounts.data.Row;
 import io.bourse.client.ClusterOperator;
+import io.bourse.client.rest.RestClient;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
@@ -43,10 +44,8 @@ public final class OperatorAccount {
             Files.exists(passwordFile(settings))) {
             return;
         }
-        try (ClusterOperator members =
-            RunFile.connect(settings.folder(), new ClusterEndpoints(settings.clusterHosts(), settings.clusterPortBase()))) {
-            final Users users =
-                new Users(Registry.of(members), new Secrets(settings.folder().secrets()).masterKeyFile(), Duration.ZERO);
+        try (ClusterOperator members = connect(settings)) {
+            final Users users = users(members, settings);
             final boolean isNew = !credentials.isComplete() &&
                 credentials.of(DemoSetup.OPERATOR).flatMap(each -> users.apiKeys().key(each.apiKey())).isEmpty();
             if (isNew) {
@@ -68,6 +67,25 @@ public final class OperatorAccount {
         } catch (final IllegalStateException noLeader) {
             throw new IOException(noLeader.getMessage(), noLeader);
         }
+    }
+
+    /** Adds an operator who is another person than the first one, and returns a client with its key. */
+    public static RestClient addSecond(final Settings settings) {
+        try (ClusterOperator members = connect(settings)) {
+            final Users users = users(members, settings);
+            final UUID userId = UUID.randomUUID();
+            users.create(userId, null, null, Users.Role.OPERATOR);
+            final Users.NewKey key = users.apiKeys().createKey(userId, Users.KeyTerms.ALL, null);
+            return RestClient.signed(settings.httpUrl(), userId.toString(), key.apiKey(), key.apiSecret());
+        }
+    }
+
+    private static ClusterOperator connect(final Settings settings) {
+        return RunFile.connect(settings.folder(), new ClusterEndpoints(settings.clusterHosts(), settings.clusterPortBase()));
+    }
+
+    private static Users users(final ClusterOperator members, final Settings settings) {
+        return new Users(Registry.of(members), new Secrets(settings.folder().secrets()).masterKeyFile(), Duration.ZERO);
     }
 
     public static String howToLogIn(final Settings settings) {

@@ -207,6 +207,16 @@ public final class TestExchange implements AutoCloseable {
         }
     }
 
+    /** Lets two operators raise both thresholds of assets, so that payments of up to a billion need no approval. */
+    public void waiveApprovals(final String... symbols) {
+        final RestClient second = newOperator(port());
+        final Map<String, String> thresholds = Map.of("approval_above", "1000000000", "deposit_approval_above", "1000000000");
+        for (final String symbol : symbols) {
+            operator.post("/api/v1/admin/assets/" + symbol + "/withdrawal-limit", thresholds).refused(409);
+            ok(second.post("/api/v1/admin/assets/" + symbol + "/withdrawal-limit", thresholds));
+        }
+    }
+
     /** Defines a market, named after its assets, with ticks of 0.01 and lots of 0.001, and returns its id. */
     public int defineMarket(final String base, final String quote) throws Exception {
         return ok(operator.post("/api/v1/admin/markets", Map.of("symbol", base + "_" + quote, "base", base, "quote", quote,

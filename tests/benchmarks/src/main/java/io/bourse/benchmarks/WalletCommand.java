@@ -6,6 +6,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Ports;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.demo.TwoOperators;
 import io.bourse.deploy.demo.scenes.Customer;
 import io.bourse.deploy.demo.scenes.LocalChain;
 import io.bourse.deploy.demo.scenes.TemporaryExchange;
@@ -103,9 +104,8 @@ final class WalletCommand implements Callable<Integer> {
 
     /** Its addresses go straight into its records, all for one user. They have no keys, so nothing is swept. */
     private NetworkAgent wallet(final String network, final int count) throws IOException {
-        final RestClient operator = exchange.client(DemoSetup.OPERATOR);
-        Stream.of("E", "G").forEach(kind ->
-            operator.post("/api/v1/admin/assets", Map.of("symbol", network + kind, "decimals", 8)).ok());
+        final TwoOperators operators = exchange.operators();
+        Stream.of("E", "G").forEach(kind -> operators.listWithoutApprovals(network + kind, 8));
         final Path path = folder.root().resolve(network);
         final WalletFolder wallet = new WalletFolder(path, new Secrets(folder.secrets()).walletPassphraseFile());
         wallet.createKeys();

@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.demo.TwoOperators;
 import io.bourse.system.Attempt.Outcome;
 import org.agrona.CloseHelper;
 
@@ -124,11 +125,12 @@ final class ChaosCampaign {
             " of the binary protocol");
         final DemoSetup setup = exchange.setUp();
         final RestClient operator = setup.client(DemoSetup.OPERATOR);
+        final TwoOperators operators = new TwoOperators(operator, exchange.secondOperator());
         if (plan.load().hasPerpetual()) {
             futures = Optional.of(new ChaosFutures(setup, exchange.secondOperator(), plan.seed()));
         }
         if (plan.anvil() != null) {
-            chain = new ChaosChain(plan.anvil(), plan.folder().resolve("log/anvil.log"), operator);
+            chain = new ChaosChain(plan.anvil(), plan.folder().resolve("log/anvil.log"), operators);
             chain.open(exchange);
         }
         injector = new ChaosFaults(exchange, random, plan.kinds());
@@ -136,7 +138,7 @@ final class ChaosCampaign {
         flowNs = System.nanoTime();
         startTraders(operator);
         customers =
-            new ChaosCustomers(ChaosExchange.GATEWAYS.stream().map(exchange::gatewayUrl).toList(), operator,
+            new ChaosCustomers(ChaosExchange.GATEWAYS.stream().map(exchange::gatewayUrl).toList(), operators,
                 exchange.custodian(), chain, plan.seed());
         customerThread = Thread.ofPlatform().daemon().name("customers").start(customers);
         for (final String gateway : ChaosExchange.GATEWAYS) {

@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.demo.TwoOperators;
 import io.bourse.deploy.demo.scenes.LocalChain;
 import tools.jackson.databind.JsonNode;
 
@@ -36,6 +37,7 @@ final class ChaosChain implements AutoCloseable {
         """;
 
     private final LocalChain chain;
+    private final TwoOperators operators;
     private final RestClient operator;
     private final Map<Holder, Books> books = new HashMap<>();
     /** Deposits that the node has accepted, until a block is known to have executed them. */
@@ -58,17 +60,18 @@ final class ChaosChain implements AutoCloseable {
         }
     }
 
-    ChaosChain(final String anvil, final Path log, final RestClient operator) {
+    ChaosChain(final String anvil, final Path log, final TwoOperators operators) {
         // Without the last option anvil writes the state of each block into the home folder.
         chain = new LocalChain(anvil, ChaosNetwork.CLIENT_ADDRESS, PORT, log,
             "--block-time=1", "--balance=100000000", "--prune-history=512");
-        this.operator = operator;
+        this.operators = operators;
+        operator = operators.first();
     }
 
     /** Lists the assets, starts the wallet, and fills it. */
     void open(final ChaosExchange exchange) throws IOException {
         owner = chain.account(0);
-        ASSETS.forEach(asset -> operator.post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
+        ASSETS.forEach(asset -> operators.listWithoutApprovals(asset, 8));
         token = chain.createToken(owner);
         exchange.startWallet(CHAINS.formatted(chain.url(), TERMS, token, TERMS));
         Await.until("the first statements of the wallet", PATIENCE, () -> ailment(0).isEmpty());

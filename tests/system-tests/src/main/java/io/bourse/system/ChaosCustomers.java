@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Response;
+import io.bourse.deploy.demo.TwoOperators;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -59,13 +60,14 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
 
     /** @param chain null for none */
     ChaosCustomers(
-        final List<String> urls, final RestClient operator, final RestClient custodian, final ChaosChain chain, final long seed) {
+        final List<String> urls, final TwoOperators operators, final RestClient custodian, final ChaosChain chain,
+        final long seed) {
         this.urls = urls;
-        this.operator = operator;
+        operator = operators.first();
         this.custodian = custodian;
         this.chain = chain;
         random = new Random(seed);
-        operator.post("/api/v1/admin/assets", Map.of("symbol", ASSET, "decimals", 0)).ok();
+        operators.listWithoutApprovals(ASSET, 0);
     }
 
     @Override

@@ -184,7 +184,7 @@ final class ChaosExchange implements AutoCloseable {
                 OperatorAccount.credential(OperatorAccount.newKey(users, OperatorAccount.FEEDER)));
         }
         final DemoSetup setup = new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials);
-        setup.run();
+        setup.runWith(secondOperator);
         return setup;
     }
 

@@ -65,7 +65,10 @@ final class RecoveryUsers {
             key.path("user_id").asString(), key.path("api_key").asString(), key.path("api_secret").asString()));
         final RestClient anonymous = RestClient.anonymous(site.gatewayUrls().getFirst());
         final DemoSetup setup = new DemoSetup(anonymous, credentials);
-        setup.run();
+        final Path secondFile = folder.resolve("second-operator.json");
+        site.first().require("operator", "add", "witness", "--out", secondFile.toString());
+        final var second = RestClient.JSON.readTree(secondFile.toFile());
+        setup.runWith(anonymous.signedBy(second.path("api_key").asString(), second.path("api_secret").asString()));
         for (int i = 0; i < TRADER_COUNT; i++) {
             final RestClient trader = anonymous.newUser();
             Map.of("SOL", "500000", "USDC", "50000000").forEach((asset, quantity) -> setup.client(DemoSetup.OPERATOR).post(

@@ -56,8 +56,7 @@ final class CustomerSystemTest {
         exchange.environment("BOURSE_METRICS_PORT", Integer.toString(METRICS_PORT));
         exchange.up();
         operator = exchange.operator();
-        Stream.of("GOLD", "EUR", "TIN").forEach(asset ->
-            operator.post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 4)).ok());
+        Stream.of("GOLD", "EUR", "TIN").forEach(asset -> exchange.operators().listWithoutApprovals(asset, 4));
         operator.post("/api/v1/admin/markets", Map.of("symbol", "GOLD_EUR", "base", "GOLD", "quote", "EUR", "tick_size", "0.01",
             "step_size", "0.01", "maker_fee_ppm", 0, "taker_fee_ppm", 0)).ok();
     }

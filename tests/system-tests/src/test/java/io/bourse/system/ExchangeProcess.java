@@ -5,6 +5,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Response;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.demo.TwoOperators;
 import io.bourse.testing.FreePorts;
 import tools.jackson.databind.JsonNode;
 
@@ -59,6 +60,7 @@ final class ExchangeProcess implements AutoCloseable {
     private final boolean isCluster;
     private final List<String> options;
     private final OwnProcesses processes;
+    private JsonNode secondKey;
     private int commandCount;
 
     private ExchangeProcess(final String name, final boolean isCluster, final int members, final List<String> options) {
@@ -260,7 +262,7 @@ final class ExchangeProcess implements AutoCloseable {
     /** Gives a real exchange, which starts empty, the markets and funded users of the demo. */
     DemoSetup furnish() throws IOException, InterruptedException {
         final DemoSetup setup = new DemoSetup(RestClient.anonymous(url()), DemoCredentials.open(credentialsFile()));
-        setup.run();
+        setup.runWith(operators().second());
         return setup;
     }
 
@@ -269,14 +271,23 @@ final class ExchangeProcess implements AutoCloseable {
         return client(credentials().path("operator"));
     }
 
-    /** Ends the pause that follows a restore. Under strict controls that needs a second operator, who is added for it. */
-    void endWithdrawalPause() throws IOException {
+    /** That operator and a second one, who is added at the first call. */
+    TwoOperators operators() {
+        if (secondKey == null) {
+            final String name = "second-" + System.nanoTime();
+            final Path file = data().resolveSibling(name + ".json");
+            command("operator", "add", name, "--out", file.toString()).ok();
+            secondKey = RestClient.JSON.readTree(file.toFile());
+        }
+        return new TwoOperators(operator(), client(secondKey));
+    }
+
+    /** Ends the pause that follows a restore. A restore may have undone the second operator, so a new one is added. */
+    void endWithdrawalPause() {
         final String path = "/api/v1/admin/withdrawal-pause";
         operator().delete(path).refused(409);
-        final String name = "second-" + System.nanoTime();
-        final Path file = data().resolveSibling(name + ".json");
-        command("operator", "add", name, "--out", file.toString()).ok();
-        client(RestClient.JSON.readTree(file.toFile())).delete(path).ok();
+        secondKey = null;
+        operators().second().delete(path).ok();
     }
 
     /** A user with credentials that the launcher wrote. */

@@ -94,6 +94,7 @@ final class JourneySystemTest {
         final String markets) throws Exception {
         final Visitor operator = new Visitor(chromium, OperatorPage.address(exchange, "operatorUrl"), locale, isOnPhone);
         list(operator);
+        List.of("ETH", "GOLD").forEach(exchange.operators()::waiveApprovals);
         assertThat(operator.page.locator("h2").first()).hasText(markets);
         inspect(operator, "Audit log");
         wallet = new TestWallet(

@@ -151,9 +151,8 @@ final class MoveSystemTest {
     }
 
     private void enterBank(final Visitor operator) throws IOException {
-        final Path key = exchange.data().resolveSibling("second.json");
-        exchange.command("operator", "add", "second", "--out", key.toString()).ok();
-        final RestClient second = exchange.client(RestClient.JSON.readTree(key.toFile()));
+        exchange.operators().waiveApprovals("EUR");
+        final RestClient second = exchange.operators().second();
         assertEquals("APPROVAL_NEEDED", second.post("/api/v1/admin/assets/EUR/bank",
             Map.of("account_holder", "Börse GmbH", "account_number", IBAN, "withdrawal_fee", "1")).text("code"));
         operator.fill("main", "username", "admin", "password", OperatorPage.password(exchange));

@@ -260,7 +260,7 @@ final class OperatorPageSystemTest {
         exchange.operator().post("/api/v1/admin/assets", Map.of("symbol", "CHF", "decimals", 2)).ok();
         final Map<String, String> account = Map.of("account_holder", "Bourse", "account_number", "CH9300762011623852957");
         exchange.operator().post(asset + "/bank", account).refused(409);
-        secondOperator().post(asset + "/bank", account).ok();
+        exchange.operators().second().post(asset + "/bank", account).ok();
         exchange.operator().post(asset + "/bank-statement", Map.of("file", Base64.getUrlEncoder().encodeToString(
             "Date,Amount,Payer,Reference\n2026-03-04,40,Ben,top up".getBytes(StandardCharsets.UTF_8)))).ok();
         open(page, "Bank");
@@ -271,12 +271,6 @@ final class OperatorPageSystemTest {
         OperatorPage.confirm(page);
 
         assertThat(panel(page, "Open bookings: CHF")).containsText("Nothing to show");
-    }
-
-    private static RestClient secondOperator() throws IOException {
-        final Path key = exchange.data().resolveSibling("treasurer.json");
-        exchange.command("operator", "add", "treasurer", "--out", key.toString()).ok();
-        return exchange.client(RestClient.JSON.readTree(key.toFile()));
     }
 
     private static Object inWords(final Page page, final String request, final String part) {

@@ -42,8 +42,8 @@ final class TestWallet implements AutoCloseable {
         this.miner = miner;
         settings = (ObjectNode) RestClient.JSON.readTree(json);
         final List<String> listed = rig.operator().get("/api/v1/assets").ok().json().findValuesAsString("symbol");
-        settings.get("assets").propertyStream().map(Map.Entry::getKey).filter(asset -> !listed.contains(asset)).forEach(asset ->
-            rig.operator().post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
+        settings.get("assets").propertyStream().map(Map.Entry::getKey).filter(asset -> !listed.contains(asset))
+            .forEach(asset -> rig.exchange().operators().listWithoutApprovals(asset, 8));
         final URI url = URI.create(settings.get("url").asString());
         node = new FaultyProxy(url, steps);
         exchange = new FaultyProxy(URI.create(rig.exchange().url()), steps);

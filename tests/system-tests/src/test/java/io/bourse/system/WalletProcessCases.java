@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -50,8 +49,7 @@ abstract class WalletProcessCases {
 
     @Test
     void shouldGoOnFromItsWordsAloneAfterItsHostIsLost() throws Exception {
-        Stream.of("HOSTE", "HOSTG").forEach(asset ->
-            rig.operator().post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
+        Stream.of("HOSTE", "HOSTG").forEach(asset -> rig.exchange().operators().listWithoutApprovals(asset, 8));
         final String chains = "{\"HOST\": " + anvil.settings("HOSTE", "HOSTG", anvil.token)
             .replace(anvil.chain.url().toString(), node.url())
                 .replace("\"kind\"", "\"poll_ms\": 100, \"statement_seconds\": 0, \"kind\"") + "}";

@@ -46,11 +46,9 @@ final class ControlChecks {
             masterKeyFile.ifPresent(file -> checkMasterKey(registry, file));
             checkBackups(registry.get(Row.Backups.class, Index.BACKUPS.path()).orElse(Row.Backups.NONE));
             final boolean isStrict = registry.hasStrictControls();
-            report.check(isStrict, WARNING, "controls", "strict controls are " + (isStrict ? "on" : "off"),
-                "one operator can take money or an account; turn them on with POST /api/v1/admin/controls?is_strict=true");
-            if (isStrict) {
-                checkThresholds();
-            }
+            report.check(isStrict, FAILURE, "controls", "strict controls are " + (isStrict ? "on" : "off"),
+                "one operator can take money or an account; run " + Report.api("controls", "\"is_strict\":true"));
+            checkThresholds();
             for (final Row.Proposal each : registry.list(Row.Proposal.class, Index.PROPOSAL.path())) {
                 report.check(false, WARNING, "controls", "an operator has proposed " + each.request(),
                     "send the same request, or DELETE /api/v1/admin/proposals/" + each.proposalId());
@@ -91,10 +89,13 @@ final class ControlChecks {
         try (Connection connection = stores.get().postgres().open("bourse-doctor");
             Statement statement = connection.createStatement()) {
             final List<String> open = Postgres.texts(statement, "select symbol from assets where symbol not in " +
-                "(select asset from withdrawal_limits where deposit_approval_above is not null) order by 1");
-            report.check(open.isEmpty(), WARNING, "controls", open.isEmpty() ? "every asset has a threshold for deposits"
-                : "there is no threshold for deposits of " + String.join(", ", open), "set deposit_approval_above; without it, " +
-                "one operator can credit any sum in the first 24 hours of an exchange, and nothing afterwards");
+                "(select asset from withdrawal_limits where approval_above is not null) order by 1");
+            if (open.isEmpty()) {
+                report.check(true, FAILURE, "controls", "every asset has a threshold for withdrawals", "");
+            }
+            open.forEach(asset -> report.check(false, FAILURE, "controls", "any sum of " + asset + " can leave without approval",
+                "choose a threshold, and run " +
+                    Report.api("assets/" + asset + "/withdrawal-limit", "\"approval_above\":\"0\"")));
         } catch (final IOException | SQLException e) {
             report.check(false, WARNING, "controls", "the thresholds cannot be read", "try again on a host with a gateway");
         }

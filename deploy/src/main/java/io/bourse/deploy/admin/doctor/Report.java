@@ -4,7 +4,7 @@ import java.io.PrintStream;
 
 /** Prints each finding when it is made, and counts the bad ones. */
 final class Report {
-    /** A failure keeps a role from working. With a warning it works, but worse. */
+    /** A failure keeps a role from working, or is unsafe. With a warning it works, but worse. */
     enum Level { OK, WARNING, FAILURE }
 
     private final PrintStream out;
@@ -21,6 +21,11 @@ final class Report {
         failureCount += level == Level.FAILURE ? 1 : 0;
         warningCount += level == Level.WARNING ? 1 : 0;
         out.printf("%-8s %-12s %s%s%n", level, subject, fact, isGood ? "" : ": " + advice);
+    }
+
+    /** The command that sends these JSON fields to a route of operators. */
+    static String api(final String path, final String fields) {
+        return "bourse api POST /api/v1/admin/" + path + " '{" + fields + "}' --key FILE";
     }
 
     /** Prints what no check can confirm. */

@@ -36,6 +36,7 @@ final class BalanceImport {
     private final Holdings holdings;
     private final Map<String, Row.Limit> limits = new HashMap<>();
     private final Map<Asset, Long> totals = new TreeMap<>(Comparator.comparing(Asset::symbol));
+    private boolean isStrict;
     private long changeCount;
     private long earlierCount;
 
@@ -61,6 +62,7 @@ final class BalanceImport {
 
     String run(final boolean isDryRun) {
         batches.registry().list(Row.Limit.class, Index.LIMIT.path()).forEach(limit -> limits.put(limit.asset(), limit));
+        isStrict = batches.registry().hasStrictControls();
         final long rowCount = check(balances -> balances.forEach(each -> problems.check(() -> checkCredit(each))));
         if (!isDryRun && changeCount > 0) {
             execute("imported", each -> each.credited == 0 && each.amount > 0, each -> each.command(each.amount));
@@ -103,7 +105,8 @@ final class BalanceImport {
             earlierCount++;
             return;
         }
-        final Long approvalAbove = limits.getOrDefault(it.asset.symbol(), Row.Limit.none("")).depositApprovalAbove();
+        final Long approvalAbove = limits.getOrDefault(it.asset.symbol(), Row.Limit.none(""))
+            .importedMax(isStrict, () -> List.copyOf(limits.values()));
         if (approvalAbove != null && it.amount > approvalAbove) {
             throw it.line.wrong(column,
                 "a deposit of this size needs two operators: raise deposit_approval_above for the import");

@@ -5,7 +5,9 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.demo.TwoOperators;
 import io.bourse.deploy.local.AllInOne;
+import io.bourse.deploy.local.OperatorAccount;
 import io.bourse.deploy.process.Progress;
 import io.bourse.gateway.transport.identity.Identity;
 
@@ -37,6 +39,11 @@ public final class TemporaryExchange implements AutoCloseable {
     /** @param name {@link DemoSetup#OPERATOR} or {@link DemoSetup#CUSTODIAN} */
     public RestClient client(final String name) throws IOException {
         return new DemoSetup(RestClient.anonymous(url()), DemoCredentials.open(settings.folder().credentials())).client(name);
+    }
+
+    /** The first operator and a new one. */
+    public TwoOperators operators() throws IOException {
+        return new TwoOperators(client(DemoSetup.OPERATOR), OperatorAccount.addSecond(settings));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Ports;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.demo.TwoOperators;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
@@ -87,8 +88,9 @@ public final class WalletDemoCommand implements Callable<Integer> {
         progress.step("a chain runs on " + chain.url() + ", with the token GOLD at " + token);
         running.push(exchange);
         exchange.start();
-        final RestClient operator = exchange.client(DemoSetup.OPERATOR);
-        List.of(GOLD, ETH).forEach(asset -> operator.post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
+        final TwoOperators operators = exchange.operators();
+        final RestClient operator = operators.first();
+        List.of(GOLD, ETH).forEach(asset -> operators.listWithoutApprovals(asset, 8));
         operator.post("/api/v1/admin/markets", Map.of("symbol", "GOLD_ETH", "base", GOLD, "quote", ETH, "tick_size", "0.0001",
             "step_size", "0.01", "maker_fee_ppm", 0, "taker_fee_ppm", 0)).ok();
         final WalletFolder wallet = new WalletFolder(folder.wallet(), new Secrets(folder.secrets()).walletPassphraseFile());

@@ -58,8 +58,17 @@ public final class StrictControls {
             agree(call, Consent.SECOND_OPERATOR_OR_DELAY, rejection);
             return new PackedResult(0, 0, 0, 0).with(Result.Finishing.ENDED);
         }
-        propose(call, Consent.SECOND_OPERATOR_OR_DELAY);
+        propose(call, opensWayOut(command) ? Consent.SECOND_OPERATOR : Consent.SECOND_OPERATOR_OR_DELAY);
         return registry.execute(command);
+    }
+
+    /** With these, one operator could take money after the delay, so a delay cannot stand in for the second one. */
+    private static boolean opensWayOut(final Command.Controlled command) {
+        return switch (command) {
+            case final Command.SetLimit it -> it.approvalAbove() != null || it.depositApprovalAbove() != null;
+            case final Command.SetControls _, final Command.SetBankTerms _ -> true;
+            default -> false;
+        };
     }
 
     /** Returns only if the request may be executed now. Otherwise it is stored as a proposal, and the caller gets an error. */

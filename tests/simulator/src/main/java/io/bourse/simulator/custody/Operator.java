@@ -11,13 +11,13 @@ import io.bourse.accounts.data.WaitReason;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.orders.IdempotencyIds;
-import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.simulator.chain.EvmNode;
 import io.bourse.simulator.chain.Node.Movement;
 import io.bourse.simulator.host.JdkCalls;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.host.Trace;
 import io.bourse.wallet.NetworkAgent.Round;
+import io.bourse.wire.PackedAscii;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -64,8 +64,12 @@ final class Operator {
         world.setCustodianKey(world.exchange().users().apiKeys()
             .createKey(service, new Users.KeyTerms("wallet", EnumSet.of(Users.Scope.CUSTODY), null), null));
         for (final String asset : world.setup.assets()) {
-            final long assetId =
-                RequestErrors.awaitOk(world.exchange().requests().operator().defineAsset(asset, Books.DECIMALS)).subjectId();
+            final long assetId = world.exchange().registry()
+                .execute(new Command.DefineAsset(PackedAscii.pack(asset, 0), PackedAscii.pack(asset, 1), Books.DECIMALS, 1)).id();
+            if (world.exchange().registry().executeUnless(Refusal.LOOSENS,
+                new Command.Strictly(new Command.SetLimit((int) assetId, null, APPROVAL_ABOVE, null, null)))) {
+                scheduler.trace().violation("operators", "One operator has set the first threshold of " + asset + ".");
+            }
             execute(new Command.SetLimit((int) assetId, null, APPROVAL_ABOVE, DEPOSIT_APPROVAL_ABOVE, null));
         }
     }
