@@ -187,9 +187,7 @@ public final class AeronConnection implements AutoCloseable {
         final String name = DIRECTORY_PREFIX + UUID.randomUUID();
         final Path directory = MediaDriverSettings.directory(name, Path.of(System.getProperty("java.io.tmpdir"), name));
         deleteAbandoned(directory.getParent().toFile());
-        return MediaDriverSettings.context(directory.toString(), endpoints)
-            .asyncExecutorEnabled(false)
-            .errorHandler(AeronConnection::onError);
+        return MediaDriverSettings.context(directory.toString(), endpoints).errorHandler(AeronConnection::onError);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.bourse.config.Durability;
 import io.bourse.config.FileSync;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
+import io.bourse.media.BackgroundResolver;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
@@ -419,6 +420,7 @@ public final class BackupNode implements AutoCloseable {
     }
 
     private MediaDriver.Context driverContext() {
+        BackgroundResolver.SHARED.keep(List.of(options.host()));
         return MediaDriverSettings.context(options.aeronDirectoryName("backup"), options.endpoints())
             .spiesSimulateConnection(true)
             .errorHandler(this::onError);

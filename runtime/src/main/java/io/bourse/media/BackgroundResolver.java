@@ -10,13 +10,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Resolves names without waiting for a name server that does not answer. A media driver has one thread for names and for new
- * channels, and an election waits for its channels. A name that no longer resolves keeps its last address.
+ * Resolves names without waiting for a name server that does not respond, because a media driver resolves them on the thread
+ * that also sends a leader's heartbeats. A known name gets its last address at once, and a new lookup serves the next call.
  */
 public final class BackgroundResolver implements NameResolverAgent {
     /** Serves the drivers and agents of this process. */
@@ -26,9 +25,8 @@ public final class BackgroundResolver implements NameResolverAgent {
     static final int NAMES_MAX = 256;
 
     private static final Pattern LITERAL = Pattern.compile("[0-9.]+|.*:.*|localhost");
-    private static final long FIRST_WAIT_MS = TimeUnit.SECONDS.toMillis(1);
-    /** Far below the leader timeout. A later answer serves the next call. */
-    private static final long WAIT_MS = 50;
+    /** The wait for a new name, which is far below the leader timeout. */
+    private static final long FIRST_WAIT_MS = 50;
 
     private final Map<String, Name> names = new HashMap<>();
     private final Set<String> members = new HashSet<>();
@@ -39,8 +37,8 @@ public final class BackgroundResolver implements NameResolverAgent {
         this.lookUp = lookUp;
     }
 
-    /** Waits for the addresses of members that it does not know yet. They are never forgotten. */
-    synchronized BackgroundResolver keep(final List<String> hosts) {
+    /** Waits for the addresses of the hosts that it does not know yet. They are never forgotten. */
+    public synchronized BackgroundResolver keep(final List<String> hosts) {
         for (final String host : hosts) {
             if (members.add(host)) {
                 names.computeIfAbsent(host, absent -> new Name()).address = lookUp.apply(host);
@@ -68,7 +66,10 @@ public final class BackgroundResolver implements NameResolverAgent {
         }
         final Name name = names.computeIfAbsent(host, absent -> new Name());
         if (!name.isPending()) {
-            name.refresh(host, isNew ? FIRST_WAIT_MS : WAIT_MS);
+            name.refresh(host);
+        }
+        if (isNew) {
+            name.awaitFirstAddress();
         }
         return name.address;
     }
@@ -81,7 +82,7 @@ public final class BackgroundResolver implements NameResolverAgent {
             return thread != null && thread.isAlive();
         }
 
-        void refresh(final String host, final long waitMs) {
+        void refresh(final String host) {
             thread = new Thread(() -> {
                 final InetAddress found = lookUp.apply(host);
                 if (found != null) {
@@ -90,8 +91,11 @@ public final class BackgroundResolver implements NameResolverAgent {
             }, "name-resolver");
             thread.setDaemon(true);
             thread.start();
+        }
+
+        void awaitFirstAddress() {
             try {
-                thread.join(waitMs);
+                thread.join(FIRST_WAIT_MS);
             } catch (final InterruptedException closing) {
                 Thread.currentThread().interrupt();
             }

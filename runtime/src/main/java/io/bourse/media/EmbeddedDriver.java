@@ -79,8 +79,9 @@ public final class EmbeddedDriver implements AutoCloseable {
         this.sockets = sockets;
         this.waiting = waiting;
         agents = new AgentGroup(this::wake, AgentGroup.SLEEP_NS_MAX, context.initialWindowLength());
+        // On a saturated host, each new stream would wait tens of milliseconds for the thread of an executor.
         driver = MediaDriver.launch(context.threadingMode(ThreadingMode.INVOKER).nanoClock(() -> System.nanoTime() + clockLeadNs)
-            .asyncExecutorIdleStrategy(agents.waiter(Inputs.none())));
+            .asyncExecutorEnabled(false));
     }
 
     /**

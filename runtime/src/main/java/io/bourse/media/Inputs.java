@@ -40,11 +40,6 @@ public final class Inputs {
         return new Inputs(NONE, NONE, NONE);
     }
 
-    /** No stream. The agent is still woken when a client has sent a command to the driver. */
-    static Inputs none() {
-        return ofClient(Long.MIN_VALUE);
-    }
-
     /** The same inputs for an agent that reads a stream only up to a counter: it waits for the counters of that type instead. */
     public Inputs boundedBy(final int streamId, final int typeId) {
         return new Inputs(clientId, streamId, typeId);

@@ -147,7 +147,7 @@ final class AgentGroupTest {
     }
 
     private Thread player(final AgentGroup group, final AtomicInteger ball, final int parity) {
-        final IdleStrategy idle = group.waiter(Inputs.none());
+        final IdleStrategy idle = group.waiter(Inputs.ofAllClients());
         return Thread.ofPlatform().daemon().start(() -> {
             for (int seen = ball.get(); seen < ROUNDS; seen = ball.get()) {
                 final boolean isMine = (seen & 1) == parity;
