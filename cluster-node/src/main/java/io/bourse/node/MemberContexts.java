@@ -51,9 +51,13 @@ final class MemberContexts implements AutoCloseable {
     static final int CORES_MAX = 3;
     static final int CLUSTER_ID = PrincipalKey.CLUSTER_ID;
 
-    private static final int SESSIONS_MAX = 256;
+    /**
+     * A new leader opens a stream to each session, also to an abandoned one, and every stream slows down the opening of the next.
+     * With four times as many, an election on a saturated host can take longer than the followers wait.
+     */
+    private static final int SESSIONS_MAX = 64;
     /** The sessions beyond this number are reserved for gateways. */
-    private static final int SHARED_SESSIONS_MAX = 192;
+    private static final int SHARED_SESSIONS_MAX = 48;
     private static final int REPLAYS_MAX = 100;
     private static final int RECORDINGS_MAX = 100;
     /** Messages that the consensus module takes in a duty cycle. Each duty cycle costs several system calls. */

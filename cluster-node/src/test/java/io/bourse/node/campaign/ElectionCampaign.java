@@ -41,7 +41,10 @@ public final class ElectionCampaign implements Callable<Integer> {
     private List<Fault> faults = List.of(Fault.values());
 
     @Option(names = "--sessions", paramLabel = "N", description = "The most cluster sessions that a program abandons at once.")
-    private int sessionsMax = 300;
+    private int sessionsMax = 100;
+
+    @Option(names = "--busy-threads", paramLabel = "N", description = "The threads per core that saturate the host.")
+    private int busyThreadCount;
 
     @Option(names = "--seed", paramLabel = "S", description = "The seed of the first cluster. Each further one adds 1.")
     private long seed = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
@@ -114,8 +117,8 @@ public final class ElectionCampaign implements Callable<Integer> {
             ownRestartCount += cluster.ownRestartCount();
         } catch (final AssertionError violation) {
             throw new AssertionError(("%s. The data and the logs are in %s. To repeat the faults, but not their timing, run " +
-                "./bourse chaos elections --members %d --seed %d --sessions %d --faults %s").formatted(violation.getMessage(),
-                    clusterFolder, memberCount, clusterSeed, sessionsMax,
+                "./bourse chaos elections --members %d --seed %d --sessions %d --busy-threads %d --faults %s").formatted(
+                    violation.getMessage(), clusterFolder, memberCount, clusterSeed, sessionsMax, busyThreadCount,
                     String.join(",", faults.stream().map(Fault::name).toList())), violation);
         }
         IoUtil.delete(clusterFolder.toFile(), false);
@@ -130,14 +133,16 @@ public final class ElectionCampaign implements Callable<Integer> {
         if (episode.hasSnapshot()) {
             cluster.snapshot();
         }
-        cluster.board.arm(episode.traps());
-        if (episode.isHandover()) {
-            final CompletableFuture<?> handover = cluster.handOver(OptionalInt.empty());
-            cluster.await("the end of the handover", handover::isDone);
-        } else {
-            cluster.await("the first fault", () -> cluster.board.struckCount() > 0);
+        try (BusyCores _ = new BusyCores(busyThreadCount)) {
+            cluster.board.arm(episode.traps());
+            if (episode.isHandover()) {
+                final CompletableFuture<?> handover = cluster.handOver(OptionalInt.empty());
+                cluster.await("the end of the handover", handover::isDone);
+            } else {
+                cluster.await("the first fault", () -> cluster.board.struckCount() > 0);
+            }
+            faultCount += cluster.awaitRecovery();
         }
-        faultCount += cluster.awaitRecovery();
     }
 
     private String classPath() {

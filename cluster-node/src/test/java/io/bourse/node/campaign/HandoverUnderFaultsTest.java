@@ -69,17 +69,31 @@ final class HandoverUnderFaultsTest {
     @Test
     void shouldHandOverWithAsManySessionsAsTheClusterAllows() {
         final int sessionCount = cluster.abandonSessions("gw-2", 300);
-        assertTrue(sessionCount > 240 && sessionCount < 300, sessionCount + " sessions");
+        assertTrue(sessionCount > 56 && sessionCount < 64, sessionCount + " sessions");
 
         assertOneElection(OptionalInt.empty());
     }
 
     @Test
+    void shouldEndElectionsOnASaturatedHostWithAsManySessionsAsTheClusterAllows() {
+        for (int i = 0; i < 3; i++) {
+            cluster.abandonSessions("gw-2", 300);
+            final long before = board.electionCount();
+            try (BusyCores _ = new BusyCores(6)) {
+                board.arm(List.of(Trap.of(Step.LEADING, Fault.PAUSE, 2_000)));
+                cluster.await("an election", () -> board.electionCount() > before);
+
+                cluster.awaitRecovery();
+            }
+        }
+    }
+
+    @Test
     void shouldLeaveRoomForGatewaysWhenOtherProgramsTakeAllSessions() {
         final int sessionCount = cluster.abandonSessions("admin-1", 300);
-        assertTrue(sessionCount > 160 && sessionCount <= 192, sessionCount + " sessions");
+        assertTrue(sessionCount > 24 && sessionCount <= 48, sessionCount + " sessions");
 
-        assertEquals(20, cluster.abandonSessions("gw-2", 20));
+        assertEquals(12, cluster.abandonSessions("gw-2", 12));
     }
 
     private void assertOneElection(final OptionalInt successorId) {
