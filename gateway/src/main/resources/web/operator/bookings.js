@@ -18,6 +18,7 @@ const OUTCOMES = { SENT_BACK: say`sent back`, PAYOUT: say`payment of withdrawals
   VOID: say`duplicate or reverted`, CREDITED: say`credited`, RECALLED: say`recalled after its credit`, OPEN: say`still open` };
 /** @type {Record<string, string>} */
 const WORDS = { ...OUTCOMES, POSSIBLE_DUPLICATE: say`held: possible duplicate`, CREDITED_EARLIER: say`held: possibly credited before`,
+  OTHER_AMOUNT: say`held: its details name another amount`,
   REVERSAL: say`held: reversal or return`, POSSIBLE_RECALL: say`held: a debit may take it back`, OPENING_BALANCE: say`Balance before the first statement`,
   MISSING_STATEMENTS: say`Missing statements`, OPEN_BOOKINGS: say`Open bookings`, TO_SEND_BACK: say`Sent back, but not debited yet`,
   RECALLED_AFTER_CREDIT: say`Recalled after the credit`, OWN_MONEY: say`Own money`, WITHDRAWAL_FEES: say`Withdrawal fees`,

@@ -377,6 +377,7 @@ export const TEXTS = {
   'held: possible duplicate': ['angehalten: mögliches Duplikat', '已暂缓：可能重复'],
   'held: possibly credited before': ['angehalten: vielleicht schon gutgeschrieben', '已暂缓：可能已入账'],
   'held: reversal or return': ['angehalten: Storno oder Rückgabe', '已暂缓：冲正或退款'],
+  'held: its details name another amount': ['angehalten: die Details nennen einen anderen Betrag', '已暂缓：明细中的金额不同'],
   'held: a debit may take it back': ['angehalten: eine Belastung könnte sie zurückholen', '已暂缓：可能被一笔支出撤回'],
   'Balance before the first statement': ['Saldo vor dem ersten Auszug', '首份对账单之前的余额'],
   'Missing statements': ['Fehlende Auszüge', '缺少对账单'],

@@ -47,6 +47,10 @@ final class EarlierRules {
 
     /** A release could not decode the commands of later ones. */
     boolean knows(final Command command) {
+        if (command instanceof Command.NoteBookings it &&
+            it.bookings().stream().anyMatch(booking -> booking.doubt() == Row.Booking.Doubt.OTHER_AMOUNT)) {
+            return rules.since(V0_13);
+        }
         if (Codec.precedes(command, Row.Booking.class)) {
             return rules.since(V0_10) || Codec.precedes(command, Row.Listening.class);
         }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import java.io.ByteArrayOutputStream;
@@ -36,6 +37,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -200,6 +202,91 @@ abstract class BookingsCases {
         assertTrue(upload(":61:261005C50,00NTRFNONREF\n:86:text", Map.of()).body().contains("MT940"));
     }
 
+    /** The statement begins and ends with the same balance and has no ids, so nothing but its content shows the copy. */
+    @ParameterizedTest
+    @CsvSource({"CAMT, zip", "CAMT, file", "CAMT_WITHOUT_BALANCES, zip", "CAMT_WITHOUT_BALANCES, file", "MT940, zip",
+        "MT940, file", "CSV, zip"})
+    void shouldCountAStatementAndItsCopyOnce(final String format, final String container) throws IOException {
+        final String camt = "<Stmt><Acct/>" + ("CAMT".equals(format) ? balance("OPBD") + balance("CLBD") : "") +
+            entry(2164, "CRDT", "", "@0") + entry(2164, "DBIT", "", "Withdrawal 8") + "</Stmt>";
+        final String original = withReferences(switch (format) {
+            case "MT940" -> ":20:1\n:25:1\n:60F:C260304%1$s100,\n:61:2603040304C2164,NTRFNONREF\n:86:@0\n".formatted(asset) +
+                ":61:2603040304D2164,NTRFNONREF\n:86:Withdrawal 8\n:62F:C260304%1$s100,\n-\n".formatted(asset);
+            case "CSV" -> HEAD + "2026-03-04,2164,Ada,@0\n2026-03-04,-2164,Ben,Withdrawal 8";
+            default -> camt;
+        });
+        final String copy = original.replace("<Acct/>", "<CpyDplctInd>DUPL</CpyDplctInd><Acct/>");
+        final String both = format.startsWith("CAMT") ? "<Document>" + original + copy + "</Document>" : original + copy;
+
+        final Response read = "zip".equals(container) ? upload(zip(original, copy)) : upload(both, Map.of());
+
+        assertStates("READY OUTGOING", ok(read).json().path("bookings"));
+        assertEquals(2, all().size());
+    }
+
+    @Test
+    void shouldKeepEqualPaymentsOnPagesThatContinueEachOther() {
+        final String page =
+            ":20:1\n:25:1\n:60M:C260304%1$s%2$d,\n:61:2603040304C50,NTRFNONREF\n:86:@0\n:62M:C260304%1$s%3$d,\n-\n";
+        final String pages = page.formatted(asset, 100, 150) + page.formatted(asset, 150, 200);
+
+        assertStates("READY READY", read(pages + pages));
+    }
+
+    @Test
+    void shouldHoldAPaymentWhoseRecallIsInAnotherFileOfTheZip() throws IOException {
+        final String paid = withReferences(HEAD + "2026-03-04,70,Ada,@0\n2026-03-04,80,Ben,@1");
+        final String recalls = withReferences(HEAD + "2026-03-05,-70,Ada,Recall @0\nReserved,-80,Ben,Recall @1");
+
+        assertStates("HELD HELD OUTGOING OUTGOING", ok(upload(zip(paid, recalls))).json().path("bookings"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Ntfctn", "Rpt"})
+    void shouldRefuseAWholeZipIfOneFileIsNoStatement(final String kind) throws IOException {
+        final String statement = withReferences("<Stmt><Acct/>" + entry(70, "CRDT", "", "@0") + "</Stmt>");
+        final String recall = "<%1$s><Acct/>%2$s</%1$s>".formatted(kind, entry(70, "DBIT", "", "Recall"));
+
+        assertTrue(upload(zip(statement, recall)).body().contains("1.xml: line 1: this entry is of a report or a notification"));
+        assertEquals("BAD_FILE", upload("<Document>" + statement + recall + "</Document>", Map.of()).text("code"));
+        assertEquals(List.of(), all());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        <Amt Ccy='OWN'>100</Amt>                                                 | HELD
+        <AmtDtls><TxAmt><Amt Ccy='OWN'>100</Amt></TxAmt></AmtDtls>               | HELD
+        <AmtDtls><InstdAmt><Amt Ccy='OWN'>100</Amt></InstdAmt></AmtDtls>         | HELD
+        <Amt Ccy='OWN'>1900</Amt>                                                | HELD
+        <Amt Ccy='OWN'>1000</Amt><CdtDbtInd>DBIT</CdtDbtInd>                     | HELD
+        <Amt Ccy='OWN'>1000</Amt>                                                | READY
+        <Amt Ccy='OWN'>1003</Amt><Chrgs><Amt Ccy='OWN'>3</Amt></Chrgs>           | READY
+        <AmtDtls><InstdAmt><Amt Ccy='OWN'>1020</Amt></InstdAmt></AmtDtls>        | READY
+        <AmtDtls><InstdAmt><Amt Ccy='GBP'>100</Amt></InstdAmt></AmtDtls>         | READY""")
+    void shouldHoldACreditThatItsOnlyDetailDoesNotExplain(final String detail, final String state) {
+        final String file = "<Stmt><Acct/>" + entry(1_000, "CRDT", detail.replace("OWN", asset), "@0") + "</Stmt>";
+        final JsonNode rows = read(file);
+
+        assertStates(state, rows);
+        if ("HELD".equals(state)) {
+            assertEquals("OTHER_AMOUNT", rows.get(0).path("doubt").asString());
+            assertEquals("BOOKING_HELD", credit(rows.get(0), 0).text("code"));
+            ok(decide(rows.get(0), Map.of("booking_outcome", "OPEN")));
+            assertStates("READY", read(file));
+        }
+    }
+
+    private String entry(final int amount, final String direction, final String detail, final String text) {
+        return ("<Ntry><Amt Ccy='%s'>%d</Amt><CdtDbtInd>%s</CdtDbtInd><Sts>BOOK</Sts><BookgDt><Dt>2026-03-04</Dt></BookgDt>" +
+            "<NtryDtls><TxDtls>%s<RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>")
+            .formatted(asset, amount, direction, detail, text);
+    }
+
+    private String balance(final String type) {
+        return ("<Bal><Tp><CdOrPrtry><Cd>%s</Cd></CdOrPrtry></Tp><Amt Ccy='%s'>100</Amt><CdtDbtInd>CRDT</CdtDbtInd>" +
+            "<Dt><Dt>2026-03-04</Dt></Dt></Bal>").formatted(type, asset);
+    }
+
     @Test
     void shouldReadAFileOfAnotherEncodingOnlyIfItIsNamed() {
         final byte[] bytes = (HEAD + "2026-03-04,5,Jörg,top up").getBytes(StandardCharsets.ISO_8859_1);
@@ -249,15 +336,19 @@ abstract class BookingsCases {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("protocols")
-    void shouldGiveEachCustomerWhatStayedInTheAccount(final long seed) {
+    void shouldGiveEachCustomerWhatStayedInTheAccount(final long seed) throws IOException {
         final Random random = new Random(new SplittableRandom(seed).nextLong());
         final BankHistory bank = new BankHistory(random, asset, references);
         final Set<BankHistory.Move> seen = new HashSet<>();
         for (int round = 0; round < 8; round++) {
-            final int from = bank.moves.get(random.nextInt(bank.moves.size())).day();
-            final List<BankHistory.Move> shown = bank.between(from, random.nextInt(from, BankHistory.DAYS));
-            read(bank.statement(BankHistory.Layout.values()[random.nextInt(BankHistory.Layout.values().length)], shown));
-            seen.addAll(shown);
+            final List<String> files = new ArrayList<>();
+            for (int i = random.nextInt(1, 3); i > 0; i--) {
+                final int from = bank.moves.get(random.nextInt(bank.moves.size())).day();
+                final List<BankHistory.Move> shown = bank.between(from, random.nextInt(from, BankHistory.DAYS));
+                files.add(bank.statement(BankHistory.Layout.values()[random.nextInt(BankHistory.Layout.values().length)], shown));
+                seen.addAll(shown);
+            }
+            ok(upload(deliver(random, files), Map.of()));
             for (int i = random.nextInt(10); i > 0; i--) {
                 act(random, bank, seen);
             }
@@ -286,7 +377,7 @@ abstract class BookingsCases {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("protocols")
-    void shouldCountNothingTwiceInTheStatementsOfARealBank(final long seed) {
+    void shouldCountNothingTwiceInTheStatementsOfARealBank(final long seed) throws IOException {
         final Random random = new Random(new SplittableRandom(seed).nextLong());
         final RealBankHistory bank = new RealBankHistory(random, asset, references);
         final Set<String> recalledTags = new HashSet<>();
@@ -298,7 +389,7 @@ abstract class BookingsCases {
             if (!foreign.equals(bank.statement(layout, shown))) {
                 assertEquals("BAD_FILE", upload(foreign, Map.of()).text("code"), foreign);
             }
-            ok(upload(bank.statement(layout, shown),
+            ok(upload(deliver(random, List.of(bank.statement(layout, shown))),
                 layout == RealBankHistory.Layout.CSV_BY_VALUE_DAY ? Map.of("column", "date=Value date") : Map.of()));
             RealBankHistory.namedRecalls(layout, shown).forEach(recall -> recalledTags.add(recall.recalledTag()));
             assertNothingCountsTwice(bank, recalledTags);
@@ -323,6 +414,14 @@ abstract class BookingsCases {
         for (int customer = 0; customer < CUSTOMERS.size(); customer++) {
             assertEquals(bank.stayed(customer), balance(customer), () -> all().toString());
         }
+    }
+
+    /** A bank delivers a file by itself, or several in a ZIP file, in any order and with copies. */
+    private static byte[] deliver(final Random random, final List<String> files) throws IOException {
+        final List<String> all = new ArrayList<>(files);
+        files.stream().filter(_ -> random.nextBoolean()).forEach(all::add);
+        Collections.shuffle(all, random);
+        return all.size() == 1 ? all.getFirst().getBytes(StandardCharsets.UTF_8) : zip(all.toArray(String[]::new));
     }
 
     /** Whatever is not held could be credited or assigned without a question. */
@@ -430,15 +529,21 @@ abstract class BookingsCases {
     }
 
     private Response upload(final String file, final Map<String, String> options) {
-        final String text = Pattern.compile("@(\\d)").matcher(file)
-            .replaceAll(mark -> references.get(Integer.parseInt(mark.group(1))));
-        final Map<String, Object> body = new HashMap<>(options);
-        body.put("file", Base64.getUrlEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
-        return operator.post(path + "/bank-statement", body);
+        return upload(withReferences(file).getBytes(StandardCharsets.UTF_8), options);
     }
 
     private Response upload(final byte[] file) {
-        return operator.post(path + "/bank-statement", Map.of("file", Base64.getUrlEncoder().encodeToString(file)));
+        return upload(file, Map.of());
+    }
+
+    private Response upload(final byte[] file, final Map<String, String> options) {
+        final Map<String, Object> body = new HashMap<>(options);
+        body.put("file", Base64.getUrlEncoder().encodeToString(file));
+        return operator.post(path + "/bank-statement", body);
+    }
+
+    private String withReferences(final String file) {
+        return Pattern.compile("@(\\d)").matcher(file).replaceAll(mark -> references.get(Integer.parseInt(mark.group(1))));
     }
 
     /** An invented statement in this test's currency, with the references of its customers. */
@@ -447,6 +552,10 @@ abstract class BookingsCases {
         return Files.readString(Path.of("src/test/resources/bank", name), StandardCharsets.ISO_8859_1).replace("EUR", asset)
             .replace("@A@", first).replace("@B@", references.get(1)).replace("@A1@", first.substring(0, 5))
             .replace("@A2@", first.substring(5)).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static byte[] zip(final String... files) throws IOException {
+        return zip(Stream.of(files).map(file -> file.getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new));
     }
 
     private static byte[] zip(final byte[]... files) throws IOException {

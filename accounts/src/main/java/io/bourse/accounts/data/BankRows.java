@@ -48,7 +48,7 @@ public interface BankRows {
         }
 
         /** Why a booking is held. */
-        public enum Doubt { POSSIBLE_DUPLICATE, CREDITED_EARLIER, REVERSAL, POSSIBLE_RECALL }
+        public enum Doubt { POSSIBLE_DUPLICATE, CREDITED_EARLIER, REVERSAL, POSSIBLE_RECALL, OTHER_AMOUNT }
 
         /** The path of the booking that a reference names, if it has that form. */
         public static Optional<byte[]> pathOf(final String asset, final String reference) {

@@ -24,8 +24,11 @@ record BankImport(Batches batches, Overview overview, String symbol) {
         try {
             final StatementImport statement = new StatementImport(batches.registry(), asset, new LocalFile(file), spellings);
             final long sum = statement.entries().stream().filter(Entry::isBooked).mapToLong(Entry::amount).sum();
-            final String read = String.format(Locale.ROOT, "The statement has %,d lines, which change the balance by %s %s.",
-                statement.entries().size(), asset.amountText(sum), symbol);
+            final String read = statement.statementCount() > 1
+                ? String.format(Locale.ROOT, "The %,d statements have %,d lines, and may repeat each other.",
+                    statement.statementCount(), statement.entries().size())
+                : String.format(Locale.ROOT, "The statement has %,d lines, which change the balance by %s %s.",
+                    statement.entries().size(), asset.amountText(sum), symbol);
             if (isDryRun) {
                 return read + " Nothing was stored.";
             }

@@ -40,6 +40,7 @@ public final class BankStatementResource {
     private static final int UNPACKED_LENGTH_MAX = 8 << 20;
     /** More could not be stored and reviewed within the deadline of a response. */
     private static final int ENTRIES_MAX = 2_000;
+    private static final int STATEMENTS_MAX = 100;
     private static final int NOTES_MAX = 500;
     private static final String TOO_LARGE = "Export fewer days, or use the command bourse import statement.";
 
@@ -101,8 +102,9 @@ public final class BankStatementResource {
         } catch (final IllegalArgumentException wrong) {
             throw AccountCode.BAD_FILE.error("The statement cannot be read: " + wrong.getMessage() + ".");
         }
-        if (statement.entries().size() > ENTRIES_MAX) {
-            throw AccountCode.BAD_FILE.error("The statement has more than " + ENTRIES_MAX + " bookings. " + TOO_LARGE);
+        if (statement.entries().size() > ENTRIES_MAX || statement.statementCount() > STATEMENTS_MAX) {
+            throw AccountCode.BAD_FILE.error("The file has more than " + ENTRIES_MAX + " bookings or " + STATEMENTS_MAX +
+                " separate statements. " + TOO_LARGE);
         }
         readYourWrites.awaitAll();
         final List<StatementImport.Imported> imported = statement.store(overview.holdings()::users);

@@ -6,6 +6,9 @@ import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +23,12 @@ import java.util.zip.ZipInputStream;
 /** The files of a ZIP archive, in which banks deliver their statements. */
 final class Archive {
     private static final int FILES_MAX = 1_000;
+    /** The last record of an archive has its number of files. A comment of up to 64 KiB may follow it. */
+    private static final String END_SIGNATURE = "PK\5\6";
+    private static final int END_LENGTH = 22;
+    private static final int END_LENGTH_MAX = END_LENGTH + 0xFFFF;
+    private static final int END_COUNT_OFFSET = 10;
+    private static final short COUNT_OF_ZIP64 = -1;
     private static final byte[] SIGNATURE = {'P', 'K', 3, 4};
     /** A workbook is such an archive too. */
     private static final Set<String> OF_WORKBOOKS = Set.of("[Content_Types].xml", "mimetype");
@@ -29,7 +38,8 @@ final class Archive {
     private Archive() {
     }
 
-    private record Member(byte[] content, Source archive) implements Source {
+    /** A file in an archive. */
+    record Member(String name, byte[] content, Source archive) implements Source {
         @Override
         public InputStream open() {
             return new ByteArrayInputStream(content);
@@ -37,7 +47,7 @@ final class Archive {
 
         @Override
         public void print(final String line) {
-            archive.print(line);
+            archive.print(name + ": " + line);
         }
     }
 
@@ -49,11 +59,12 @@ final class Archive {
                 return List.of(source);
             }
         }
-        // The names only sort the files, so any encoding will do.
+        // The names only sort the files and appear in messages, so any encoding will do.
         try (ZipInputStream zip = new ZipInputStream(source.open(), StandardCharsets.ISO_8859_1)) {
             return unpack(zip, source);
         } catch (final ZipException | EOFException damaged) {
-            throw new IllegalArgumentException("the ZIP file is damaged or has a password: unpack it yourself", damaged);
+            throw new IllegalArgumentException(
+                "the ZIP file is cut off, damaged or has a password: download it again, or unpack it yourself", damaged);
         }
     }
 
@@ -73,12 +84,29 @@ final class Archive {
                     FILES_MAX + " files: export fewer days");
             }
             if (!IGNORED.matcher(entry.getName()).matches()) {
-                files.put(entry.getName() + '/' + count, new Member(content, source));
+                files.put(entry.getName() + '/' + count, new Member(entry.getName().replaceAll("\\p{C}", " "), content, source));
             }
         }
+        requireEnd(source, count);
         if (files.isEmpty()) {
             throw new IllegalArgumentException("the ZIP file has no statement");
         }
         return List.copyOf(files.values());
+    }
+
+    /** The JDK's stream takes an archive that breaks off between two files for a whole one. */
+    private static void requireEnd(final Source source, final int count) throws IOException {
+        try (InputStream whole = source.open(); InputStream in = source.open()) {
+            in.skipNBytes(Math.max(0, whole.transferTo(OutputStream.nullOutputStream()) - END_LENGTH_MAX));
+            final byte[] tail = in.readAllBytes();
+            final int end = new String(tail, StandardCharsets.ISO_8859_1).lastIndexOf(END_SIGNATURE, tail.length - END_LENGTH);
+            if (end < 0) {
+                throw new EOFException("it has no last record");
+            }
+            final short listed = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getShort(end + END_COUNT_OFFSET);
+            if (listed != count && listed != COUNT_OF_ZIP64) {
+                throw new ZipException("it lists " + listed + " files, and has " + count);
+            }
+        }
     }
 }

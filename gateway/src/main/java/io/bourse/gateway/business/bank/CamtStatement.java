@@ -27,18 +27,18 @@ final class CamtStatement {
     private static final int DATE_LENGTH = 10;
 
     private final List<XmlElement> balances = new ArrayList<>();
-    private final List<Entry> entries = new ArrayList<>();
     private final BankAccount account;
-    private final Statement statement;
+    private final Statements statements;
+    private Statement statement;
     private String firstAccount;
     private boolean hasStatement;
 
-    CamtStatement(final BankAccount account) {
+    CamtStatement(final BankAccount account, final Statements statements) {
         this.account = account;
-        statement = new Statement(account.asset(), "camt", Statement.BOOKING_DAY);
+        this.statements = statements;
     }
 
-    Statement read(final Reader file) {
+    void read(final Reader file) {
         final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -55,6 +55,9 @@ final class CamtStatement {
                 }
                 if (xml.isStartElement() && "Stmt".equals(xml.getLocalName())) {
                     readStatement(xml);
+                } else if (xml.isStartElement() && "Ntry".equals(xml.getLocalName())) {
+                    throw Statement.fault(xml.getLocation().getLineNumber(),
+                        "this entry is of a report or a notification, and not of a statement: export the format CAMT.053");
                 }
             }
         } catch (final XMLStreamException malformed) {
@@ -63,24 +66,24 @@ final class CamtStatement {
         if (!hasStatement) {
             throw new IllegalArgumentException("the XML has no statement of an account: export the format CAMT.053");
         }
-        return statement;
     }
 
     private void readStatement(final XMLStreamReader xml) throws XMLStreamException {
-        entries.clear();
+        statement = new Statement(account.asset(), "camt", Statement.BOOKING_DAY);
         balances.clear();
         boolean isSkipping = false;
         for (xml.nextTag(); xml.isStartElement(); xml.nextTag()) {
             final XmlElement part = XmlElement.read(xml);
             if ("Acct".equals(part.name())) {
                 hasStatement = true;
-                isSkipping = statement.skips(part.text("Ccy"));
+                isSkipping = statements.skips(part.text("Ccy"));
             }
             if (!isSkipping) {
                 take(part);
             }
         }
         addBalances();
+        statements.add(statement);
     }
 
     private void take(final XmlElement part) {
@@ -97,7 +100,6 @@ final class CamtStatement {
         final String number = element.text("Id/IBAN", "Id/Othr/Id");
         firstAccount = Objects.requireNonNullElse(firstAccount, number);
         account.require(element.line(), number, firstAccount);
-
     }
 
     /** A page of a longer statement has an interim balance in place of its opening or closing one. */
@@ -110,8 +112,8 @@ final class CamtStatement {
         final XmlElement last = booked.getLast();
         final boolean hasOpening = booked.size() > 1;
         if ("CLBD".equals(type(last)) || hasOpening && "ITBD".equals(type(last))) {
-            statement.addBalances(
-                last.line(), entries, hasOpening ? (Long) amount(booked.getFirst()) : null, amount(last), day(last, "Dt"));
+            statement.addBalances(last.line(), statement.entries(), hasOpening ? (Long) amount(booked.getFirst()) : null,
+                amount(last), day(last, "Dt"));
         }
     }
 
@@ -130,6 +132,9 @@ final class CamtStatement {
         if (!isBatch) {
             final XmlElement part = parts.isEmpty() ? entry : parts.getFirst();
             add(entry, part, amount, (text(part) + " " + entry.text("AddtlNtryInf")).strip(), "");
+            if (amount > 0 && !isExplained(entry, part, amount)) {
+                statement.markOtherAmount(statement.entries().getLast());
+            }
             return;
         }
         final List<Long> gross = parts.stream().map(part -> partAmount(entry, part)).toList();
@@ -153,8 +158,21 @@ final class CamtStatement {
             final String names = unplaced.stream().map(part -> part.text("RltdPties/Dbtr/Nm", "RltdPties/Dbtr/Pty/Nm") + " " +
                 text(part)).map(String::strip).filter(each -> !each.isEmpty()).map(": "::concat).collect(Collectors.joining());
             add(entry, entry, rest, "A batch of payments whose amounts are not all listed" + names, "");
-            statement.markCollective(entries.getLast());
+            statement.markCollective(statement.entries().getLast());
         }
+    }
+
+    /** Whether the only detail of a credit accounts for all of it. Banks on the way may deduct from an instructed amount. */
+    private boolean isExplained(final XmlElement entry, final XmlElement part, final long amount) {
+        final long gross = partAmount(entry, part);
+        final boolean isSame = gross == 0 || List.of(gross, gross - charges(part), gross - charges(entry)).contains(amount);
+        return isSame && own(part.all("AmtDtls/InstdAmt/Amt")).allMatch(instructed -> units(instructed) >= amount) &&
+            own(entry.all("NtryDtls/Btch/TtlAmt")).allMatch(total -> units(total) >= amount);
+    }
+
+    /** The amounts that are in the currency of the account. */
+    private Stream<XmlElement> own(final List<XmlElement> amounts) {
+        return amounts.stream().filter(each -> account.asset().symbol().equals(each.currency()));
     }
 
     /** Parts of a debit without amounts share what is left of it equally, so that each holds the payment that it names. */
@@ -178,12 +196,11 @@ final class CamtStatement {
 
     /** Version 2 of the format has no records within the charges. */
     private long charges(final XmlElement part) {
-        return part.all("Chrgs/Rcrd/Amt", "Chrgs/Amt").stream().filter(each -> account.asset().symbol().equals(each.currency()))
-            .mapToLong(this::units).sum();
+        return own(part.all("Chrgs/Rcrd/Amt", "Chrgs/Amt")).mapToLong(this::units).sum();
     }
 
     private long partAmount(final XmlElement entry, final XmlElement part) {
-        return part.all(PART_AMOUNT).stream().filter(each -> account.asset().symbol().equals(each.currency())).findFirst()
+        return own(part.all(PART_AMOUNT)).findFirst()
             .map(each -> sign(part.all("CdtDbtInd").isEmpty() ? entry : part) * units(each)).orElse(0L);
     }
 
@@ -200,7 +217,6 @@ final class CamtStatement {
         if (entry.text("BookgDt/DtTm").matches(".*(Z|[+-]00:00)")) {
             statement.markDateKind(read, Statement.UTC_DAY);
         }
-        entries.add(read);
     }
 
     private static String text(final XmlElement part) {

@@ -57,14 +57,16 @@ final class EqualBookings {
     static final class Sighting {
         final Entry entry;
         final Evidence evidence;
+        private final boolean hasOtherAmount;
         /** The booking that it shows, or null. */
         Booking booking;
         /** Whether it could as well show another booking, so that its details must not be copied to this one. */
         private boolean isOneOfSeveral;
 
-        Sighting(final Entry entry, final Evidence evidence) {
+        Sighting(final Entry entry, final Evidence evidence, final boolean hasOtherAmount) {
             this.entry = entry;
             this.evidence = evidence;
+            this.hasOtherAmount = hasOtherAmount;
         }
     }
 
@@ -188,6 +190,9 @@ final class EqualBookings {
         if (it.entry.mayBeReversal() || isOfPayout && booking.amount() > 0) {
             return booking.with(Outcome.OPEN, Doubt.REVERSAL);
         }
+        if (it.hasOtherAmount) {
+            return booking.with(Outcome.OPEN, Doubt.OTHER_AMOUNT);
+        }
         return isOfPayout && it.evidence.namedId() == null ? booking.with(Outcome.PAYOUT, null) : booking;
     }
 
@@ -206,7 +211,9 @@ final class EqualBookings {
         final Evidence ofId = known.bankId() == null && it.evidence.bankId() != null ? it.evidence : known;
         final Evidence joined = new Evidence(ofPayer.payer(), ofPayer.payerHash(), ofText.text(), ofText.namedId(),
             ofId.layout(), known.dateKind(), ofId.bankId(), ofId.balance());
-        return joined.equals(known) ? Optional.empty() : Optional.of(booking.with(joined).with(booking.outcome(), null));
+        // Only what is new can hold it, because an operator may have released it after reading the same entry before.
+        final Doubt doubt = it.hasOtherAmount && booking.outcome() == Outcome.OPEN ? Doubt.OTHER_AMOUNT : null;
+        return joined.equals(known) ? Optional.empty() : Optional.of(booking.with(joined).with(booking.outcome(), doubt));
     }
 
     private static boolean mayBeAny(final Evidence it, final List<Booking> bookings) {

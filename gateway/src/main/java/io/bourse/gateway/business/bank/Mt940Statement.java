@@ -11,8 +11,6 @@ import java.time.LocalDate;
 import java.time.MonthDay;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,15 +30,17 @@ final class Mt940Statement {
     private static final Pattern NAME = Pattern.compile("/(?:NAME|CNTP/[^/]*/[^/]*)/([^/]*)");
     private static final int HALF_YEAR_DAYS = 183;
 
-    private final List<Entry> entries = new ArrayList<>();
     private final StringBuilder details = new StringBuilder();
     private final BankAccount account;
-    private final Statement statement;
+    private final Statements statements;
+    private Statement statement;
     private String firstAccount;
     private Tag accountTag;
     private LocalDate firstDay;
     /** Whether the present statement is in another currency. */
     private boolean isSkipping;
+    /** Whether a statement has begun, and has no closing balance yet. */
+    private boolean isIncomplete = true;
     /** Null outside of a statement. */
     private Long opening;
     private Tag movement;
@@ -51,12 +51,12 @@ final class Mt940Statement {
         }
     }
 
-    Mt940Statement(final BankAccount account) {
+    Mt940Statement(final BankAccount account, final Statements statements) {
         this.account = account;
-        statement = new Statement(account.asset(), "mt940", Statement.BOOKING_DAY);
+        this.statements = statements;
     }
 
-    Statement read(final BufferedReader file) throws IOException {
+    void read(final BufferedReader file) throws IOException {
         Tag tag = new Tag(0, "", new StringBuilder());
         long number = 0;
         for (String line = file.readLine(); line != null; line = file.readLine()) {
@@ -70,13 +70,13 @@ final class Mt940Statement {
             }
         }
         take(tag);
-        if (opening != null || firstDay == null) {
+        if (isIncomplete) {
             throw Statement.fault(number, "the closing balance :62F: is missing, so this is no complete statement in MT940");
         }
-        return statement;
     }
 
     private void take(final Tag tag) {
+        isIncomplete = !tag.name.startsWith("62") && (isIncomplete || tag.name.matches("2[05]|60."));
         try {
             if ("86".equals(tag.name)) {
                 details.append(tag.text().replace("\n", ""));
@@ -106,15 +106,16 @@ final class Mt940Statement {
         }
         final long balance = isSkipping ? 0 : amount(tag, field.getDCMark(), field.getAmount(), field.getCurrency());
         if (!isOpening && !isSkipping) {
-            statement.addBalances(tag.line, entries, opening, balance, firstDay, day(field.getDate()));
+            statement.addBalances(tag.line, statement.entries(), opening, balance, firstDay, day(field.getDate()));
+            statements.add(statement);
         }
         opening = isOpening ? (Long) balance : null;
-        entries.clear();
     }
 
     private void begin(final Field60F field) {
         firstDay = day(field.getDate());
-        isSkipping = statement.skips(field.getCurrency());
+        statement = new Statement(account.asset(), "mt940", Statement.BOOKING_DAY);
+        isSkipping = statements.skips(field.getCurrency());
         if (!isSkipping && accountTag != null) {
             final String number = accountTag.text().replaceFirst("\\s*" + account.asset().symbol() + "$", "");
             firstAccount = Objects.requireNonNullElse(firstAccount, number);
@@ -146,7 +147,6 @@ final class Mt940Statement {
             if (Objects.toString(field.getEntryDate(), "").isBlank()) {
                 statement.markDateKind(entry, Statement.VALUE_DAY);
             }
-            entries.add(entry);
         }
         movement = null;
         details.setLength(0);

@@ -2,23 +2,25 @@ package io.bourse.gateway.business.bank;
 
 import io.bourse.accounts.data.BankRows.BankDay;
 import io.bourse.client.Asset;
-import io.bourse.gateway.business.sheets.Source;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 
-/** What a bank's file says, in any format. A fault is an {@link IllegalArgumentException} whose message names the cause. */
+/**
+ * What a bank says about an account, in any format. It shows each payment once. A fault is an {@link IllegalArgumentException}
+ * whose message names the cause.
+ */
 public final class Statement {
     /** The maximum number of entries in a file. */
     public static final int ENTRIES_MAX = 200_000;
@@ -37,11 +39,17 @@ public final class Statement {
     private final Map<Entry, Long> balances = new IdentityHashMap<>();
     private final Map<Entry, String> otherDateKinds = new IdentityHashMap<>();
     private final Set<Entry> collective = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Set<String> skippedCurrencies = new TreeSet<>();
+    private final Set<Entry> withOtherAmount = Collections.newSetFromMap(new IdentityHashMap<>());
     private final NavigableMap<LocalDate, BankDay> days = new TreeMap<>();
+    private final Set<Step> steps = new HashSet<>();
+    private final Set<LocalDate> bookedDays = new HashSet<>();
     private final Asset asset;
     private final String layout;
     private final String dateKind;
+
+    /** A balance from which an entry of a day has led on. */
+    private record Step(long day, long balance) {
+    }
 
     /**
      * @param layout   the same for all files whose ids and balances can be compared
@@ -90,24 +98,13 @@ public final class Statement {
         return collective.contains(entry);
     }
 
-    /** Returns whether a part of the file is in another currency, and notes that. */
-    boolean skips(final String currency) {
-        final boolean isOther = currency != null && !currency.isEmpty() && !asset.symbol().equals(currency);
-        if (isOther) {
-            skippedCurrencies.add(currency.replaceAll("\\p{C}", " "));
-        }
-        return isOther;
+    /** Notes that the bank's details of an entry name another amount, so the rest may be of somebody else. */
+    void markOtherAmount(final Entry entry) {
+        withOtherAmount.add(entry);
     }
 
-    /** Tells which currencies were left out, and refuses a file that has only those. */
-    void reportSkipped(final Source source) {
-        final String currencies = String.join(", ", skippedCurrencies);
-        if (!currencies.isEmpty() && entries.isEmpty() && days.isEmpty()) {
-            throw new IllegalArgumentException("the amount is in " + currencies + ", not in " + asset.symbol());
-        }
-        if (!currencies.isEmpty()) {
-            source.print("The statements in " + currencies + " were skipped. Read the file again for that asset.");
-        }
+    boolean hasOtherAmount(final Entry entry) {
+        return withOtherAmount.contains(entry);
     }
 
     static IllegalArgumentException fault(final long line, final String cause) {
@@ -136,8 +133,38 @@ public final class Statement {
         if (entry.day() != null) {
             requireYear(entry.line(), entry.day());
         }
+        if (entry.isBooked()) {
+            bookedDays.add(entry.day());
+        }
         entries.add(entry);
         requireCount(entries.size());
+    }
+
+    /**
+     * Whether another statement certainly shows other payments. On a day that both show, it must begin with the balance at which
+     * this one ends. If an entry has begun there too, it may be a copy.
+     */
+    boolean isContinuedBy(final Statement next) {
+        if (days.isEmpty() || next.days.isEmpty()) {
+            return days.isEmpty() && next.days.isEmpty() && Collections.disjoint(bookedDays, next.bookedDays);
+        }
+        return next.days.values().stream().filter(shown -> shown.lineCount() > 0).allMatch(shown -> {
+            final BankDay known = days.get(LocalDate.ofEpochDay(shown.day()));
+            return known == null ||
+                known.closing().equals(shown.opening()) && !steps.contains(new Step(shown.day(), shown.opening()));
+        });
+    }
+
+    /** Adds a statement that continues this one. */
+    void append(final Statement next) {
+        next.entries.forEach(this::add);
+        balances.putAll(next.balances);
+        otherDateKinds.putAll(next.otherDateKinds);
+        collective.addAll(next.collective);
+        withOtherAmount.addAll(next.withOtherAmount);
+        steps.addAll(next.steps);
+        next.days.forEach((day, shown) -> days.merge(day, shown, (known, _) -> shown.lineCount() == 0 ? known : new BankDay(
+            known.asset(), known.day(), 0, known.opening(), shown.closing(), known.lineCount() + shown.lineCount())));
     }
 
     /**
@@ -168,7 +195,7 @@ public final class Statement {
         }
         long balance = closing - sum;
         for (final Entry entry : booked) {
-            extend(entry.line(), dayOf.apply(entry), balance, entry.amount());
+            extend(dayOf.apply(entry), balance, entry.amount());
             balance += entry.amount();
             balances.put(entry, balance);
         }
@@ -178,11 +205,9 @@ public final class Statement {
         }
     }
 
-    private void extend(final long line, final LocalDate day, final long before, final long amount) {
+    private void extend(final LocalDate day, final long before, final long amount) {
         final BankDay known = days.getOrDefault(day, new BankDay(asset.symbol(), day.toEpochDay(), 0, before, before, 0));
-        if (known.closing() != before) {
-            throw fault(line, "two statements in this file show " + day + " and do not follow each other: read each by itself");
-        }
+        steps.add(new Step(day.toEpochDay(), before));
         days.put(day, new BankDay(known.asset(), known.day(), 0, known.opening(), before + amount, known.lineCount() + 1));
     }
 

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,66 +18,65 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A statement that was read in the format that its content shows.
+ * A file or a ZIP file of statements, which was read in the formats that its content shows.
  *
- * @param choices those with which a CSV file was read, if they are to be saved
+ * @param choices those with which its CSV files were read, if they are to be saved
  */
-public record StatementFile(Statement statement, Optional<BankColumns> choices) {
+public record StatementFile(List<Statement> statements, Set<BankColumns> choices) {
     private static final int START_LENGTH = 4_096;
     private static final Pattern MT940 = Pattern.compile("(?m)^:(25|28C?|6[02][FM]|61|86):");
 
-    private enum Format { CAMT, MT940, CSV }
-
     /**
-     * Reads a file. A choice that is not given is taken from those that were saved for its header.
+     * Reads all files, or refuses all. A choice that is not given is taken from those that were saved for a header.
      *
-     * @throws IllegalArgumentException with the cause, if it cannot be read with certainty
+     * @throws IllegalArgumentException with the cause, if one cannot be read with certainty
      */
     public static StatementFile read(
         final Source source, final Spellings given, final BankAccount account, final List<BankColumns> saved) {
         requireLength(source);
+        final Statements statements = new Statements(account.asset());
+        final Set<BankColumns> choices = new LinkedHashSet<>();
         try {
-            final List<TextFile> files = Archive.files(source).stream().map(each -> TextFile.of(each, given)).toList();
-            final Format format = format(files);
-            if (format == Format.CSV) {
-                return readCsv(files.getFirst().source(), given, account, saved);
+            for (final Source file : Archive.files(source)) {
+                try {
+                    readOne(TextFile.of(file, given), given, account, saved, statements).ifPresent(choices::add);
+                } catch (final IllegalArgumentException wrong) {
+                    throw file instanceof Archive.Member member
+                        ? new IllegalArgumentException(member.name() + ": " + wrong.getMessage(), wrong) : wrong;
+                }
             }
-            if (given.isAny()) {
-                throw new IllegalArgumentException("the options about columns, numbers and dates are only for CSV");
-            }
-            final Statement statement = readStandard(files, format, account);
-            statement.reportSkipped(source);
-            return new StatementFile(statement, Optional.empty());
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);
         }
+        return new StatementFile(statements.finish(source), choices);
     }
 
-    private static Format format(final List<TextFile> files) throws IOException {
-        final Set<Format> formats = EnumSet.noneOf(Format.class);
-        for (final TextFile file : files) {
-            final String start = start(file);
-            formats.add(start.strip().startsWith("<") ? Format.CAMT : MT940.matcher(start).find() ? Format.MT940 : Format.CSV);
-        }
-        if (formats.size() > 1 || files.size() > 1 && formats.contains(Format.CSV)) {
-            throw new IllegalArgumentException("a ZIP file must have only CAMT, only MT940 or one CSV file: unpack it");
-        }
-        return formats.iterator().next();
+    /** The entries of all statements. */
+    public List<Entry> entries() {
+        return statements.stream().flatMap(statement -> statement.entries().stream()).toList();
     }
 
-    /** A reader adds each file to its statement. */
-    private static Statement readStandard(final List<TextFile> files, final Format format, final BankAccount account)
-        throws IOException {
-        final CamtStatement camt = new CamtStatement(account);
-        final Mt940Statement mt940 = new Mt940Statement(account);
-        Statement statement = null;
-        for (final TextFile each : files) {
-            try (BufferedReader file = each.reader()) {
-                file.skip(format == Format.CAMT ? start(each).indexOf('<') : 0);
-                statement = format == Format.CAMT ? camt.read(file) : mt940.read(file);
+    private static Optional<BankColumns> readOne(
+        final TextFile file, final Spellings given, final BankAccount account, final List<BankColumns> saved,
+        final Statements statements) throws IOException {
+        statements.beginFile();
+        final String start = start(file);
+        final boolean isCamt = start.strip().startsWith("<");
+        if (!isCamt && !MT940.matcher(start).find()) {
+            return readCsv(file.source(), given, account, saved, statements);
+        }
+        if (given.isAny()) {
+            throw new IllegalArgumentException("the options about columns, numbers and dates are only for CSV");
+        }
+        try (BufferedReader text = file.reader()) {
+            if (isCamt) {
+                text.skip(start.indexOf('<'));
+                new CamtStatement(account, statements).read(text);
+            } else {
+                new Mt940Statement(account, statements).read(text);
             }
         }
-        return statement;
+        return Optional.empty();
     }
 
     private static String start(final TextFile text) throws IOException {
@@ -100,15 +99,17 @@ public record StatementFile(Statement statement, Optional<BankColumns> choices) 
         }
     }
 
-    private static StatementFile readCsv(
-        final Source source, final Spellings given, final BankAccount account, final List<BankColumns> saved) {
+    private static Optional<BankColumns> readCsv(
+        final Source source, final Spellings given, final BankAccount account, final List<BankColumns> saved,
+        final Statements statements) {
         final Optional<BankColumns> fitting = saved.stream().filter(each -> fits(each, source, given, account)).findFirst();
         fitting.ifPresent(_ -> source.print("The saved choices for this header apply where no others are given."));
         final Spellings used = fitting.map(each -> joined(given, each)).orElse(given);
         final CsvStatement csv = new CsvStatement(source, used, account);
         final BankColumns choices = new BankColumns(account.asset().symbol(), layout(csv, account),
             Objects.toString(used.decimal, ""), Objects.toString(used.dateOrder, ""), used.columns, used.ignored);
-        return new StatementFile(csv.read(), Optional.of(choices).filter(_ -> given.isAny()));
+        statements.add(csv.read());
+        return Optional.of(choices).filter(_ -> given.isAny());
     }
 
     private static boolean fits(final BankColumns saved, final Source source, final Spellings given, final BankAccount account) {

@@ -21,8 +21,8 @@ import io.bourse.gateway.transport.request.TradingCode;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,35 +33,28 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static io.bourse.accounts.data.BankRows.Booking.NEARBY_DAYS;
 
 /** Stores the bookings and balances of a statement in the members. It moves no money, and can be repeated after any failure. */
 public final class StatementImport {
-    /** A day with more amounts that a file does not show is not searched for parts, and its new entries are held. */
-    private static final int UNMATCHED_AMOUNTS_MAX = 1_000;
     private static final int DAYS_PER_COMMAND = 100;
     private static final int BOOKINGS_LENGTH_MAX = Message.LENGTH_MAX - 100;
 
-    private final Map<Key, EqualBookings> groups = new LinkedHashMap<>();
-    /** The groups with stored bookings that the file does not show, by their day and the sign of their amount. */
-    private final Map<Key, List<EqualBookings>> unmatched = new HashMap<>();
-    private final NearbySums nearbySums = new NearbySums();
+    /** The bookings of the days that have been read. The members refuse a change if others have been stored since. */
+    private final Map<Long, List<Booking>> storedByDay = new HashMap<>();
     private final Registry registry;
     private final Asset asset;
     private final Source source;
     private final StatementFile file;
+    private long revision;
 
     /** Why an entry has no booking. */
     public enum Omission { NOT_BOOKED, TOO_OLD }
 
     /** An entry with its booking as it is stored now, or with the reason that it has none. */
     public record Imported(Entry entry, Booking booking, Omission omission) {
-    }
-
-    private record Key(long day, long amount) {
     }
 
     /**
@@ -78,26 +71,52 @@ public final class StatementImport {
     }
 
     public List<Entry> entries() {
-        return file.statement().entries();
+        return file.entries();
     }
 
-    /** @param users finds the users of those accounts that exist */
+    /** The number of statements that are stored one by one, and may show the same payments. */
+    public int statementCount() {
+        return file.statements().size();
+    }
+
+    /**
+     * Returns the entries, without those whose booking an earlier one shows.
+     *
+     * @param users finds the users of those accounts that exist
+     */
     public List<Imported> store(final Function<List<Long>, Map<Long, UUID>> users) {
         final BankBook book = BankLedger.book(registry, asset);
+        revision = book.revision();
         // The bank's day may be ahead of that in UTC.
         final long lastDay = LocalDate.now(ZoneOffset.UTC).toEpochDay() + 1;
         final LongPredicate isAccepted = day -> day > book.forgottenDay() && day <= lastDay;
-        final Evidences evidences = new Evidences(file.statement(), users);
-        final List<Sighting> all = entries().stream().map(entry -> new Sighting(entry, evidences.of(entry))).toList();
-        final List<Sighting> dated = all.stream().filter(it -> it.entry.day() != null).filter(it -> it.entry.amount() != 0)
+        final Map<Statement, List<Sighting>> sightings = new LinkedHashMap<>();
+        for (final Statement statement : file.statements()) {
+            final Evidences evidences = new Evidences(statement, users);
+            sightings.put(statement, statement.entries().stream().map(entry ->
+                new Sighting(entry, evidences.of(entry), statement.hasOtherAmount(entry))).toList());
+        }
+        final List<Sighting> all = sightings.values().stream().flatMap(List::stream).toList();
+        final Set<String> recalled = marksOfComingRecalls(all, lastDay);
+        final Runnable progress = source.progress("stored");
+        sightings.forEach((statement, shown) -> store(statement, shown, recalled, isAccepted, progress));
+        file.choices().forEach(choices -> registry.execute(new Command.SetBankColumns(asset.assetId(), choices)));
+        final Map<String, Booking> stored = stored(all.stream().filter(it -> it.booking != null).toList(), 0)
+            .collect(Collectors.toMap(Booking::reference, each -> each));
+        final Set<String> listed = new HashSet<>();
+        return all.stream().filter(it -> it.booking == null || listed.add(it.booking.reference()))
+            .map(it -> imported(it, it.booking == null ? null : stored.get(it.booking.reference()), lastDay)).toList();
+    }
+
+    private void store(
+        final Statement statement, final List<Sighting> shown, final Set<String> recalled, final LongPredicate isAccepted,
+        final Runnable progress) {
+        final List<Sighting> dated = shown.stream().filter(it -> it.entry.day() != null).filter(it -> it.entry.amount() != 0)
             .filter(it -> isAccepted.test(it.entry.day().toEpochDay())).toList();
-        note(withComingRecalls(changes(dated), all, lastDay), book.revision());
-        file.statement().days().stream().filter(day -> isAccepted.test(day.day())).gather(Gatherers.windowFixed(DAYS_PER_COMMAND))
+        final List<Booking> changes = new NewBookings(stored(dated, NEARBY_DAYS)).changes(asset.symbol(), dated);
+        note(withComingRecalls(changes, dated, recalled), progress);
+        statement.days().stream().filter(day -> isAccepted.test(day.day())).gather(Gatherers.windowFixed(DAYS_PER_COMMAND))
             .forEach(days -> registry.execute(new Command.NoteBankDays(asset.assetId(), days)));
-        file.choices().ifPresent(choices -> registry.execute(new Command.SetBankColumns(asset.assetId(), choices)));
-        final Map<String, Booking> stored = stored(dated, 0).collect(Collectors.toMap(Booking::reference, each -> each));
-        return all.stream().map(it -> imported(it, it.booking == null ? null : stored.get(it.booking.reference()), lastDay))
-            .toList();
     }
 
     private Imported imported(final Sighting it, final Booking booking, final long lastDay) {
@@ -114,31 +133,18 @@ public final class StatementImport {
         return new Imported(it.entry, null, Omission.TOO_OLD);
     }
 
-    /** Debits come first, so that no payment is ready for a moment although the same file takes it back. */
-    private List<Booking> changes(final List<Sighting> sightings) {
-        stored(sightings, NEARBY_DAYS).collect(Collectors.groupingBy(each -> new Key(each.day(), each.amount())))
-            .forEach((key, equal) -> groups.put(key, new EqualBookings(equal)));
-        for (final Sighting it : sightings) {
-            groups.computeIfAbsent(key(it, 0), _ -> new EqualBookings(List.of())).add(it);
-        }
-        groups.values().forEach(EqualBookings::match);
-        groups.entrySet().stream().filter(group -> group.getValue().hasUnmatched()).forEach(group -> unmatched.computeIfAbsent(
-            new Key(group.getKey().day, Long.signum(group.getKey().amount)), _ -> new ArrayList<>()).add(group.getValue()));
-        groups.values().stream().flatMap(EqualBookings::unmatched).forEach(nearbySums::add);
-        final List<Booking> changes = new ArrayList<>();
-        groups.values().forEach(group -> changes.addAll(group.changes(asset.symbol(), it -> isNearby(it) || overlaps(it))));
-        changes.sort(Comparator.comparing((final Booking each) -> each.amount() > 0).thenComparing(Booking::day));
-        return changes;
-    }
-
-    /** A debit that is not booked yet is not stored, so the payments of this file that it may take back are held instead. */
-    private List<Booking> withComingRecalls(final List<Booking> changes, final List<Sighting> all, final long lastDay) {
-        final Set<String> marks = all.stream().filter(it -> it.entry.amount() < 0)
+    private Set<String> marksOfComingRecalls(final List<Sighting> all, final long lastDay) {
+        return all.stream().filter(it -> it.entry.amount() < 0)
             .filter(it -> it.entry.day() == null || it.entry.day().toEpochDay() > lastDay)
             .filter(it -> it.evidence.namedId() != null || it.entry.mayBeReversal())
             .map(it -> new Booking(
                 asset.symbol(), lastDay, it.entry.amount(), 0, it.evidence, Outcome.OPEN, Doubt.REVERSAL, null, null, null))
             .flatMap(debit -> debit.marks().stream()).collect(Collectors.toSet());
+    }
+
+    /** A debit that is not booked yet is not stored, so the payments of this upload that it may take back are held instead. */
+    private static List<Booking> withComingRecalls(
+        final List<Booking> changes, final List<Sighting> all, final Set<String> marks) {
         final Map<String, Booking> byReference = new LinkedHashMap<>();
         changes.forEach(booking -> byReference.put(booking.reference(), booking));
         final List<Booking> held = all.stream().map(it -> it.booking).filter(Objects::nonNull).filter(it -> it.doubt() == null)
@@ -148,31 +154,15 @@ public final class StatementImport {
         return List.copyOf(byReference.values());
     }
 
-    private boolean isNearby(final Sighting it) {
-        return IntStream.rangeClosed(-NEARBY_DAYS, NEARBY_DAYS).mapToObj(days -> groups.get(key(it, days)))
-            .filter(Objects::nonNull).anyMatch(group -> group.mayHave(it.evidence));
-    }
-
-    private boolean overlaps(final Sighting it) {
-        final List<EqualBookings> others =
-            unmatched.getOrDefault(new Key(it.entry.day().toEpochDay(), Long.signum(it.entry.amount())), List.of());
-        return others.size() > UNMATCHED_AMOUNTS_MAX || others.stream().anyMatch(group -> group.mayOverlap(it.evidence)) ||
-            nearbySums.mayOverlap(it.entry, it.evidence);
-    }
-
-    private static Key key(final Sighting it, final int daysLater) {
-        return new Key(it.entry.day().toEpochDay() + daysLater, it.entry.amount());
-    }
-
     private Stream<Booking> stored(final List<Sighting> sightings, final int daysAround) {
         return sightings.stream().map(it -> it.entry.day()).distinct()
             .flatMap(day -> day.minusDays(daysAround).datesUntil(day.plusDays(daysAround + 1))).distinct()
-            .flatMap(day -> registry.list(Booking.class, Index.BOOKING.path(asset.symbol(), day.toString())).stream());
+            .flatMap(day -> storedByDay.computeIfAbsent(day.toEpochDay(),
+                _ -> registry.list(Booking.class, Index.BOOKING.path(asset.symbol(), day.toString()))).stream());
     }
 
-    private void note(final List<Booking> changes, final long firstRevision) {
-        final Runnable progress = source.progress("stored");
-        long revision = firstRevision;
+    private void note(final List<Booking> changes, final Runnable progress) {
+        changes.forEach(booking -> storedByDay.remove(booking.day()));
         for (final List<Booking> part : parts(changes)) {
             final Command command = new Command.NoteBookings(asset.assetId(), revision, part);
             Refusals.explain(Refusal.TOO_MANY, () -> TradingCode.LIMIT_REACHED.error("The members hold too many bookings. " +

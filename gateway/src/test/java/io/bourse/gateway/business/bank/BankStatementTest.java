@@ -11,11 +11,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -138,7 +143,27 @@ final class BankStatementTest {
             statement(file + ":62F:D260102EUR3,5\n-").entries().getFirst());
         assertRefused("closing balance is 1.5", file + ":62F:C260102EUR1,5");
         assertRefused(":62F: is missing", file);
+        assertRefused(":62F: is missing", file + ":62F:D260102EUR3,5\n-\n:20:2\n:25:1\n");
         assertRefused("in USD", (file + ":62F:D260102EUR3,5").replace("EUR", "USD"));
+    }
+
+    @Test
+    void shouldRefuseAZipFileWhereverItIsCutOff() throws IOException {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (int day = 1; day <= 3; day++) {
+                zip.putNextEntry(new ZipEntry(day + ".csv"));
+                zip.write(("Date,Amount,Text\n2026-03-0" + day + ",5,x").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        final byte[] whole = bytes.toByteArray();
+
+        assertEquals(3, file(whole).entries().size());
+        for (int length = 4; length < whole.length; length++) {
+            final byte[] part = Arrays.copyOf(whole, length);
+            final String message = assertThrows(IllegalArgumentException.class, () -> file(part)).getMessage();
+            assertTrue(message.contains("cut off"), length + " bytes: " + message);
+        }
     }
 
     private static void assertRefused(final String cause, final String file, final String... columns) {
@@ -151,20 +176,24 @@ final class BankStatementTest {
     }
 
     private static Statement statement(final String file, final String... columns) {
+        return file(file.getBytes(StandardCharsets.UTF_8), columns).statements().getFirst();
+    }
+
+    private static StatementFile file(final byte[] content, final String... columns) {
         final Spellings spellings = new Spellings();
         spellings.columns = List.of(columns);
         final Source source = new Source() {
             @Override
             public InputStream open() {
-                return new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8));
+                return new ByteArrayInputStream(content);
             }
 
             @Override
             public void print(final String line) {
-                assertTrue(line.startsWith("column "), line);
+                assertTrue(line.contains("column "), line);
             }
         };
-        return StatementFile.read(source, spellings, new BankAccount(new Asset(1, "EUR", 2), "DE89370400440532013000"), List.of())
-            .statement();
+        return StatementFile.read(source, spellings, new BankAccount(new Asset(1, "EUR", 2), "DE89370400440532013000"),
+            List.of());
     }
 }
