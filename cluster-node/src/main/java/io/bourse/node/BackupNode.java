@@ -389,7 +389,7 @@ public final class BackupNode implements AutoCloseable {
                 purgedKeptFrom = snapshots.keptFrom();
             }
         }
-        purge.events(kept.eventPosition(), options.eventHistory(), Long.MAX_VALUE);
+        purge.events(kept.eventPosition(), kept.eventPosition(), options.eventHistory(), Long.MAX_VALUE);
     }
 
     private void onError(final Throwable error) {

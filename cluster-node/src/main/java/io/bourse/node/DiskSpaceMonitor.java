@@ -15,8 +15,8 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 
 /**
- * Monitors the free space on a member's disk. It differs between members, so no member acts on its own value: the value is
- * reported through the log, and the engine acts on the reports.
+ * Monitors the free space on a member's disk, and the events that wait there for persistence. Members differ in these, so none
+ * acts on its own values: they are reported through the log, and the engine acts on the reports.
  */
 final class DiskSpaceMonitor {
     private static final Logger LOGGER = LoggerFactory.getLogger(DiskSpaceMonitor.class);
@@ -32,6 +32,9 @@ final class DiskSpaceMonitor {
     private final HousekeepingView view;
     private boolean isWarned;
     private boolean isLow;
+    private boolean isBacklogFull;
+    /** Until persistence reports, its backlog counts from the position at which this member first missed a report. */
+    private long unreportedFrom = HousekeepingView.UNKNOWN;
 
     DiskSpaceMonitor(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
@@ -43,8 +46,12 @@ final class DiskSpaceMonitor {
         this.view = view;
     }
 
-    /** Checks the free space, and reports it if the log has another status for this member. */
-    void look() throws IOException {
+    /**
+     * Checks the storage, and reports it if the log has another status for this member.
+     *
+     * @param isFollowing whether the member has replayed its log, so that it knows the present position of persistence
+     */
+    void look(final boolean isFollowing) throws IOException {
         final FileStore store = Files.getFileStore(folder.path());
         final long total = store.getTotalSpace();
         final long free = store.getUsableSpace();
@@ -61,8 +68,29 @@ final class DiskSpaceMonitor {
                 options.storageRefusalPercent(), isLow ? "unless a majority of the members has free space, new orders are refused"
                     : "this member accepts orders again");
         }
-        if (isLow != view.isStorageLow(contexts.memberId())) {
+        if (isFollowing) {
+            checkBacklog();
+        }
+        if ((isLow || isBacklogFull) != view.isStorageLow(contexts.memberId())) {
             report((int) (PERCENT * free / total));
+        }
+    }
+
+    private void checkBacklog() {
+        final long end = view.eventPosition();
+        final long stored = view.storedPosition();
+        if (stored != HousekeepingView.UNKNOWN) {
+            unreportedFrom = HousekeepingView.UNKNOWN;
+        } else if (unreportedFrom == HousekeepingView.UNKNOWN) {
+            unreportedFrom = end;
+        }
+        final long backlog = end - Math.max(stored, unreportedFrom);
+        final boolean wasFull = isBacklogFull;
+        // Events are removed in whole segments, so a smaller limit would save no space.
+        isBacklogFull = backlog > Math.max(options.eventHistoryMax(), options.segmentLength());
+        if (isBacklogFull != wasFull) {
+            LOGGER.warn("{}: {} bytes of events wait for persistence, {}", contexts.name(), backlog, isBacklogFull
+                ? "more than --event-history-max: new orders are refused until it has caught up" : "so orders are accepted");
         }
     }
 
@@ -77,7 +105,7 @@ final class DiskSpaceMonitor {
             final UnsafeBuffer buffer = new UnsafeBuffer(
                 new byte[MessageHeaderEncoder.ENCODED_LENGTH + StorageReportEncoder.BLOCK_LENGTH]);
             new StorageReportEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-                .memberCount(contexts.memberCount()).freePercent(freePercent).isLow((short) (isLow ? 1 : 0));
+                .memberCount(contexts.memberCount()).freePercent(freePercent).isLow((short) (isLow || isBacklogFull ? 1 : 0));
             for (int i = 0; i < OFFERS_MAX && cluster.offer(buffer, 0, buffer.capacity()) < 0; i++) {
                 cluster.context().idleStrategy().idle();
             }

@@ -99,7 +99,7 @@ final class Housekeeping implements AutoCloseable {
         checkElection.run();
         memory.look();
         try {
-            storage.look();
+            storage.look(isFollowing.getAsBoolean());
         } catch (final IOException | RuntimeException failure) {
             onFailure("could not check or report the free disk space", failure);
         }
@@ -117,13 +117,15 @@ final class Housekeeping implements AutoCloseable {
                 return;
             }
             // While the member replays its log, it sees confirmations that a restore at the end of that log may undo.
-            final long confirmed = isFollowing.getAsBoolean() ? view.confirmedPosition() : HousekeepingView.UNKNOWN;
-            final long events = eventsRemovable(confirmed);
+            final boolean isLive = isFollowing.getAsBoolean();
+            final long confirmed = isLive ? view.confirmedPosition() : HousekeepingView.UNKNOWN;
+            final long stored = isLive ? view.storedPosition() : HousekeepingView.UNKNOWN;
+            final long events = eventsRemovable(confirmed, stored);
             final boolean hasSnapshots = snapshots.keptFrom() > purgedKeptFrom;
             // Compares segment numbers, not the length since the last check: a segment that was incomplete then may be
             // complete now.
             if (hasSnapshots || events / options.segmentLength() > purgedEvents / options.segmentLength()) {
-                purge(snapshots, hasSnapshots, events, confirmed);
+                purge(snapshots, hasSnapshots, events, confirmed, stored);
             }
         } catch (final IOException | RuntimeException failure) {
             onFailure("nothing was removed", failure);
@@ -143,12 +145,13 @@ final class Housekeeping implements AutoCloseable {
     }
 
     /** Approximate position before which events can be removed; the archive determines the exact one. */
-    private long eventsRemovable(final long confirmed) {
+    private long eventsRemovable(final long confirmed, final long stored) {
         final long end = view.eventPosition();
-        return Math.max(Math.min(confirmed, end - options.eventHistory()), end - options.eventHistoryMax());
+        return Math.max(Math.min(confirmed, end - options.eventHistory()), Math.min(stored, end - options.eventHistoryMax()));
     }
 
-    private void purge(final KeptSnapshots snapshots, final boolean hasSnapshots, final long events, final long confirmed)
+    private void purge(
+        final KeptSnapshots snapshots, final boolean hasSnapshots, final long events, final long confirmed, final long stored)
         throws IOException {
         if (snapshots.hasObsolete()) {
             snapshots.invalidateObsolete();
@@ -162,7 +165,7 @@ final class Housekeeping implements AutoCloseable {
                     options.logHistoryMax())) {
                 purgedKeptFrom = snapshots.keptFrom();
             }
-            if (purge.events(confirmed, options.eventHistory(), options.eventHistoryMax())) {
+            if (purge.events(confirmed, stored, options.eventHistory(), options.eventHistoryMax())) {
                 purgedEvents = events;
             }
         }

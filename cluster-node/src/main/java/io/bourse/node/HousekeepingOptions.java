@@ -38,8 +38,9 @@ final class HousekeepingOptions {
 
     @Option(
         names = "--event-history-max", defaultValue = "65536", paramLabel = "MEGABYTES",
-        description = "Maximum amount of events to retain; a consumer that needs older events stops with an error; at least " +
-            "--event-history, at most 16777216 (default: ${DEFAULT-VALUE}).")
+        description = "Amount of events that may wait for a consumer; beyond it, new orders are rejected until persistence has " +
+            "caught up, and market-data loses the older events; at least --event-history, at most 16777216 (default: " +
+            "${DEFAULT-VALUE}).")
     private long eventHistoryMegabytesMax;
 
     @Option(

@@ -25,6 +25,11 @@ public final class HousekeepingView {
         return Math.min(marketDataPosition, persistencePosition);
     }
 
+    /** Position before which persistence has stored all events; {@link #UNKNOWN} until it has reported. */
+    public long storedPosition() {
+        return persistencePosition;
+    }
+
     /** Whether the log says that a member's disk is nearly full. */
     public boolean isStorageLow(final int memberId) {
         return (lowStorageMembers & 1L << memberId) != 0;

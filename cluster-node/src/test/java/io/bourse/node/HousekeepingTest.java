@@ -12,6 +12,8 @@ import io.bourse.node.recording.RecordedFiles;
 import io.bourse.node.recording.RestoreMark;
 import io.bourse.schema.DepositAppliedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.ResultCode;
+import io.bourse.schema.Side;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
 import org.agrona.DirectBuffer;
@@ -281,16 +283,29 @@ class HousekeepingTest {
     }
 
     @Test
-    void shouldRemoveUnconfirmedEventsOnlyAboveTheLimit() throws IOException {
+    void shouldStopOrdersInsteadOfRemovingEventsThatPersistenceLacks() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 1).with(SMALL).with("--event-history-max", "5").startAll();
-            TestGateway gateway = cluster.gateway(1)) {
-            setUp(gateway);
-            deposits(gateway, 17_600);
-            TestCluster.await("events", () -> eventLength(cluster) > 0);
-            assertEquals(0, eventStart(cluster));
-            deposits(gateway, 48_400);
-            TestCluster.await("old events to go", () -> eventStart(cluster) >= 4 * MEGABYTE);
-            assertTrue(eventLength(cluster) <= 12 * MEGABYTE);
+            TestGateway gateway = cluster.gateway(1);
+            EventLog log = cluster.eventLog()) {
+            gateway.connectAndLogon();
+            final TestTrader trader = new TestTrader(gateway);
+            trader.setUp();
+            trader.limit(TestTrader.SELLER, Side.SELL, 100, 0);
+            deposits(gateway, 88_000);
+            TestCluster.await("orders to stop", () -> trader.tryLimit(TestTrader.SELLER, Side.SELL, 2_000_000) ==
+                ResultCode.STORAGE_LOW);
+            trader.cancelAll(TestTrader.SELLER);
+            log.awaitCount(264_000);
+            try (ConsumerSession persistence = session(cluster, "persist-1")) {
+                pollFor(2, persistence);
+                assertEquals(0, eventStart(cluster));
+
+                // Market-data has confirmed nothing, but it can do without old events.
+                persistence.confirm(log.checkpoint.nextPosition());
+                TestCluster.await("old events to go", () -> persistence.poll() >= 0 && eventStart(cluster) >= 4 * MEGABYTE);
+                assertTrue(eventLength(cluster) <= 12 * MEGABYTE);
+                TestCluster.await("orders to go on", () -> trader.tryLimit(TestTrader.SELLER, Side.SELL, 101) == ResultCode.OK);
+            }
         }
     }
 

@@ -92,18 +92,19 @@ public final class ArchivePurge implements AutoCloseable {
      * Purges whole segments of the newest recording of events, and whole older recordings.
      *
      * @param confirmed   position before which nobody needs events, or {@link io.bourse.service.HousekeepingView#UNKNOWN}
+     * @param stored      position before which persistence has stored events, or UNKNOWN; later ones are always kept
      * @param historyKept number of bytes at the end that are always kept
-     * @param historyMax  maximum number of bytes at the end that are kept, confirmed or not
+     * @param historyMax  maximum number of bytes at the end that are kept only for market-data
      * @return false if a segment or recording is in use
      */
-    public boolean events(final long confirmed, final long historyKept, final long historyMax) {
+    public boolean events(final long confirmed, final long stored, final long historyKept, final long historyMax) {
         final List<Recording> recordings = list("alias=" + EventFrame.ALIAS, EventFrame.STREAM_ID);
         if (recordings.isEmpty()) {
             return true;
         }
         final Recording newest = recordings.removeLast();
         final long end = end(newest);
-        final long position = Math.max(Math.min(confirmed, end - historyKept), end - historyMax);
+        final long position = Math.max(Math.min(confirmed, end - historyKept), Math.min(stored, end - historyMax));
         boolean areAllGone = true;
         for (final Recording ended : recordings) {
             if (ended.stopPosition != AeronArchive.NULL_POSITION && ended.stopPosition <= position) {
@@ -111,7 +112,7 @@ public final class ArchivePurge implements AutoCloseable {
             }
         }
         if (position > Math.max(confirmed, 0) && isWorth(newest, position)) {
-            LOGGER.warn("{}: events before position={} are removed, although they are confirmed only to {}: " +
+            LOGGER.warn("{}: events before position={} are removed, although market-data has read only to {}: " +
                 "--event-history-max is reached", name, position, confirmed);
         }
         return purgeBefore(newest, position, "events") && areAllGone;
