@@ -94,6 +94,7 @@
       <validValue name="NO_LEADER" description="The exchange did not accept the request in time, or the gateway has lost the cluster">1015</validValue>
       <validValue name="NUMBER_TOO_LOW" description="The request number is not higher than that of the previous request">1016</validValue>
       <validValue name="VERSION_TOO_OLD" description="The header has a version below 5. Generate the codecs from the present schema">1017</validValue>
+      <validValue name="TLS_REQUIRED" description="The gateway takes no plain text from this address. Connect with TLS">1018</validValue>
     </enum>
     <enum name="ResultCode" encodingType="uint16" description="The values of every field code: those of the engine, which the error reference explains, and those of SessionCode">
       <validValue name="OK">0</validValue>
@@ -188,6 +189,7 @@
       <validValue name="NO_LEADER">1015</validValue>
       <validValue name="NUMBER_TOO_LOW">1016</validValue>
       <validValue name="VERSION_TOO_OLD">1017</validValue>
+      <validValue name="TLS_REQUIRED">1018</validValue>
     </enum>
     <enum name="CloseReason" encodingType="uint8" description="The values of the field reason of OrderClosed, which the error reference explains">
       <validValue name="REQUESTED">1</validValue>

@@ -390,7 +390,7 @@ public final class Gateway implements AutoCloseable {
             binaryPort = drain.addSessionPort(
                 open(new BinaryServer(clients, binaryLoops, cluster, authenticator, catalogue, wiring.futuresTransfers(),
                 options.binaryRequestsPerSecond(), new InetSocketAddress(address.getAddress(), options.binaryPort()),
-                options.connectionsPerAddress(), tls)).port());
+                options.connectionsPerAddress(), tls, options.plainText())).port());
         }
         if (options.fixPort() >= 0) {
             fixPort = drain.addSessionPort(open(wiring.fixServer().listen(loops,

@@ -6,6 +6,8 @@ import io.bourse.gateway.transport.http.Brand;
 import io.bourse.gateway.transport.http.Proxies;
 import io.bourse.gateway.transport.http.RateLimits;
 import io.bourse.gateway.transport.identity.Identity;
+import io.bourse.gateway.transport.request.Networks;
+import io.bourse.gateway.transport.tcp.PlainText;
 import io.bourse.media.DedicatedCores;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Settings of a gateway, given as arguments or in a file that is named with {@code @file}. */
 @CommandLine.Command(name = "gateway", mixinStandardHelpOptions = true, sortOptions = false,
@@ -139,6 +142,16 @@ public final class GatewayOptions extends ClientOptions {
             "commas. Default: none")
     private List<String> trustedProxies;
 
+    @Option(names = "--tunnel", paramLabel = "NETWORK",
+        description = "Network of the tunnel between the hosts. Without TLS, a gateway serves only this network, its own host " +
+            "and --trusted-proxies. Default: none")
+    private String tunnel;
+
+    @Option(names = "--unsafe-plain-text", defaultValue = "false", arity = "1", paramLabel = "true|false",
+        description = "Whether every address may use HTTP and the binary protocol without TLS, so that passwords and orders " +
+            "can be read on the way. Default: ${DEFAULT-VALUE}")
+    private boolean isPlainTextAllowed;
+
     @Option(names = "--proxy-header", defaultValue = "X-Forwarded-For", paramLabel = "X-Forwarded-For|Forwarded|PROXY",
         description = "How trusted proxies name the client at --http-port; PROXY is the PROXY protocol, version 1 or 2. " +
             "Default: ${DEFAULT-VALUE}")
@@ -239,6 +252,9 @@ public final class GatewayOptions extends ClientOptions {
         requireRange("--sign-ups-per-hour", signUpsPerHour, 0, Integer.MAX_VALUE, "");
         requireRange("--request-weight-per-minute", weightPerMinute, 0, Integer.MAX_VALUE, "");
         requireRange("--orders-per-10-seconds", ordersPer10Seconds, 0, Integer.MAX_VALUE, "");
+        if (tunnel != null && !Networks.isNetwork(tunnel)) {
+            throw new IllegalArgumentException("--tunnel " + tunnel + " is not a network such as 10.0.0.0/24");
+        }
         if (proxies().isProxyProtocol() && identity == Identity.DEMO) {
             throw new IllegalArgumentException("--proxy-header PROXY would let everybody act as a demo user: " +
                 "use --identity signed");
@@ -338,7 +354,12 @@ public final class GatewayOptions extends ClientOptions {
     }
 
     Proxies proxies() {
-        return new Proxies(trustedProxies, proxyHeader);
+        return new Proxies(trustedProxies, proxyHeader, plainText());
+    }
+
+    PlainText plainText() {
+        return isPlainTextAllowed ? PlainText.FROM_ANYWHERE : new PlainText(
+            Stream.concat(Stream.ofNullable(tunnel), trustedProxies.stream()).filter(network -> !network.isEmpty()).toList());
     }
 
     RateLimits rateLimits() {

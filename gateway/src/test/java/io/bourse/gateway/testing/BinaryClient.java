@@ -51,7 +51,15 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     public BinaryClient(final int port) throws IOException {
+        this(port, null);
+    }
+
+    /** Connects to the loopback address from any address of this machine; null for the usual one. */
+    public BinaryClient(final int port, final InetAddress from) throws IOException {
         socket = new Socket();
+        if (from != null) {
+            socket.bind(new InetSocketAddress(from, 0));
+        }
         // A small buffer lets the gateway detect a slow reader quickly.
         socket.setReceiveBufferSize(RECEIVE_BUFFER);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

@@ -16,7 +16,12 @@ public final class RawClient implements AutoCloseable {
     private final InputStream in;
 
     public RawClient(final int port) throws IOException {
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this(port, null);
+    }
+
+    /** Connects to the loopback address from any address of this machine; null for the usual one. */
+    public RawClient(final int port, final InetAddress from) throws IOException {
+        socket = new Socket(InetAddress.getLoopbackAddress(), port, from, 0);
         socket.setSoTimeout(TIMEOUT_MS);
         in = socket.getInputStream();
     }

@@ -371,6 +371,7 @@ final class ChaosExchange implements AutoCloseable {
             final String gatewayId = gateway.substring(1);
             java(gateway, "io.bourse.gateway.Gateway", "--gateway-id=" + gatewayId, principalKey("gw-" + gatewayId),
                 "--http-host=" + network.address(gateway), "--http-port=" + HTTP_PORT, "--binary-port=" + BINARY_PORT,
+                "--unsafe-plain-text=true",
                 "--identity=signed", "--address-delay=0", "--custody-webhook-secret-file=" + secrets.webhookSecretFile(),
                 "--custody-webhook=http://" + ChaosNetwork.CLIENT_ADDRESS + ":" + ChaosWallet.PORT + "/",
                 "--master-key-file=" + secrets.masterKeyFile(), redisOption(),

@@ -6,6 +6,7 @@ import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.transport.identity.Authenticator;
 import io.bourse.gateway.transport.limits.TransferLimit;
 import io.bourse.gateway.transport.tcp.ListeningPort;
+import io.bourse.gateway.transport.tcp.PlainText;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -29,6 +30,7 @@ public final class BinaryServer implements AutoCloseable {
     private final Authenticator authenticator;
     private final Catalogue catalogue;
     private final int requestsPerSecond;
+    private final PlainText plainText;
     private final ListeningPort port;
 
     /**
@@ -44,7 +46,8 @@ public final class BinaryServer implements AutoCloseable {
         final ClientSessions clients, final EventLoopGroup loops, final ClusterRequests requests,
         final Authenticator authenticator, final Catalogue catalogue, final TransferLimit transfers, final int requestsPerSecond,
             final InetSocketAddress address,
-        final int connectionsPerAddressMax, final SslContext tls) {
+        final int connectionsPerAddressMax, final SslContext tls, final PlainText plainText) {
+        this.plainText = plainText;
         this.clients = clients;
         this.requests = requests;
         this.authenticator = authenticator;
@@ -67,6 +70,10 @@ public final class BinaryServer implements AutoCloseable {
         } catch (final IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    PlainText plainText() {
+        return plainText;
     }
 
     /** TCP port of the server. */

@@ -247,6 +247,10 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         wantedReport = logon.nextReport();
         heartbeatMs = logon.heartbeatMs();
         graceMs = logon.disconnectGraceMs();
+        if (server.plainText().refuses(context.channel())) {
+            reject(SessionCode.TLS_REQUIRED.value(), 0);
+            return;
+        }
         if (sessionId < 1 || wantedReport < 0 || heartbeatMs < HEARTBEAT_MS_MIN || heartbeatMs > HEARTBEAT_MS_MAX ||
             graceMs < 0 || graceMs > GRACE_MS_MAX) {
             reject(SessionCode.INVALID_FIELD.value(), 0);

@@ -3,6 +3,7 @@ package io.bourse.gateway.transport.http;
 import io.bourse.gateway.transport.request.Networks;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestError;
+import io.bourse.gateway.transport.tcp.PlainText;
 import io.netty.handler.codec.http.HttpHeaders;
 
 import java.util.List;
@@ -23,6 +24,12 @@ public final class Proxies {
 
     private final List<String> networks;
     private final String header;
+    private final PlainText plainText;
+
+    /** Takes plain text only from the proxies. */
+    public Proxies(final List<String> networks, final String header) {
+        this(networks, header, new PlainText(networks));
+    }
 
     /**
      * @param networks such as {@code 192.0.2.0/24}; empty for no trusted proxies
@@ -30,15 +37,20 @@ public final class Proxies {
      *                 has sent them
      * @throws IllegalArgumentException if a text is not a network, or the header is unknown
      */
-    public Proxies(final List<String> networks, final String header) {
+    public Proxies(final List<String> networks, final String header, final PlainText plainText) {
         if (!header.matches("(?i)X-Forwarded-For|Forwarded|PROXY")) {
             throw new IllegalArgumentException("--proxy-header must be X-Forwarded-For, Forwarded or PROXY, not " + header);
         }
         this.header = header;
+        this.plainText = plainText;
         this.networks = networks.stream().filter(text -> !text.isEmpty()).toList();
         this.networks.stream().filter(text -> !Networks.isNetwork(text)).findFirst().ifPresent(text -> {
             throw new IllegalArgumentException("--trusted-proxies " + text + " is not a network such as 192.0.2.0/24");
         });
+    }
+
+    PlainText plainText() {
+        return plainText;
     }
 
     boolean isTrusted(final String address) {

@@ -1,5 +1,6 @@
 package io.bourse.gateway.transport.http;
 
+import io.bourse.gateway.transport.request.AccessCode;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.tcp.ConnectionLimiter;
@@ -29,6 +30,8 @@ import java.util.regex.Pattern;
 final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
     private static final int LENGTH_DIGITS_MAX = 18;
     private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://([\\w.:\\[\\]-]+)([/?].*|)");
+    /** Load balancers and Kubernetes ask for these from addresses of their own. They need and show no secret. */
+    private static final List<String> PROBES = List.of("/api/v1/ready", "/api/v1/health");
 
     private final Origins origins;
     private final Proxies proxies;
@@ -53,7 +56,7 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
         }
         try {
             if (message instanceof final HttpRequest request) {
-                onHead(request);
+                onHead(ctx, request);
             }
             if (message instanceof final HttpContent content && head != null) {
                 onContent(ctx, content);
@@ -66,7 +69,7 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private void onHead(final HttpRequest request) {
+    private void onHead(final ChannelHandlerContext ctx, final HttpRequest request) {
         checkDecoded(request);
         deadlines.onHeaders();
         checkVersion(request.protocolVersion());
@@ -78,6 +81,10 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
         }
         if (!request.uri().startsWith("/") && !"*".equals(request.uri())) {
             takeAbsoluteTarget(request);
+        }
+        if (proxies.plainText().refuses(ctx.channel()) && !PROBES.contains(request.uri())) {
+            throw AccessCode.TLS_REQUIRED.error("This gateway takes plain text only from its own host, its tunnel and its " +
+                "trusted proxies. Use HTTPS.");
         }
         head = request;
         final String expect = headers.get(HttpHeaderNames.EXPECT);

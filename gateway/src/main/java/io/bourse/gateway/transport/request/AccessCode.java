@@ -19,6 +19,7 @@ public enum AccessCode implements ErrorCode {
     PASSKEY_COPIED(http(401)),
     PASSKEY_NEEDED(http(401)),
     SCOPE_MISSING(http(403)),
+    TLS_REQUIRED(http(403)),
     UNKNOWN_LISTEN_KEY(http(401).binance(-1125)),
     WALLET_ONLY(http(403)),
     WRONG_CODE(http(401)),
