@@ -57,7 +57,7 @@ newest_program() { # its name; the cache also keeps the servers of earlier relea
 start_second_site() {
   local run=data/run.json host=127.0.0.1
   "$BOURSE" cluster init --members $host --cluster-port-base "$(jq -r .clusterPortBase $run)" --out first \
-    --data-dir "$PWD/first-data" \
+    --data-dir "$PWD/first-data" --unsafe-plain-text --unsafe-no-backups \
     --postgres-url "$(jq -r .postgresUrl $run)" --postgres-password-file data/secrets/postgres-password --redis-url redis://$host
   cp data/secrets/{cluster-key,master-key} first/$host/secrets
   unshare -U "$(newest_program initdb)" -D postgres --username=bourse --auth=trust --encoding=UTF8 --locale=C
@@ -68,7 +68,7 @@ start_second_site() {
   roles+=($!)
   "$BOURSE" cluster init --members $SECOND_SITE --standby-of first --cluster-port-base 19000 --http-port $HTTP_PORT --out second \
     --postgres-url jdbc:postgresql://$host:$POSTGRES_PORT/bourse --postgres-password-file data/secrets/postgres-password \
-    --redis-url redis://$host:$REDIS_PORT --data-dir "$PWD/second-data"
+    --redis-url redis://$host:$REDIS_PORT --data-dir "$PWD/second-data" --unsafe-plain-text --unsafe-no-backups
   start_role member
   start_role standby
   await test -e second-data/standby/postgres.zip

@@ -39,6 +39,9 @@ for role in persistence market-data; do
 done
 mkdir "$tree/systemd/bourse@gateway.service.d"
 cp "$HERE/gateway-drain.conf" "$tree/systemd/bourse@gateway.service.d"
+for role in gateway market-data; do
+  cp "$HERE/hidden-secrets.conf" "$tree/systemd/bourse@$role.service.d"
+done
 # The startup cache needs the jars in a fixed order, which lib/* does not have.
 (cd "$tree" && printf 'Class-Path: \n' && printf '  %s\n' lib/*.jar) > "$OUT/manifest.log"
 "$JDK/bin/jar" --create --file "$tree/bourse.jar" --manifest "$OUT/manifest.log"

@@ -9,7 +9,7 @@ secrets: {member: null, gateway: null, consumer: null}
 options: {}
 # Networks of the ingress controller, such as [10.244.0.0/16]. A service of the type ClusterIP requires them.
 trustedProxies: []
-# For a trial, this does without them, and all users then share the address of the ingress and its limits.
+# For a trial, this does without them. All users then share the address of the ingress, and may send plain text from anywhere.
 unsafeSharedClientAddress: false
 # TCP ports of the binary protocol and of FIX, such as 9080 and 9090.
 binaryPort: null
@@ -27,14 +27,16 @@ resources:
 allowMajorityOnOneNode: false
 nodeSelector: {}
 tolerations: []
+# For a trial, this does without backup.store.
+unsafeNoBackups: false
 backup:
-  # A bucket such as s3://backups/bourse. Without it there is no job.
+  # The bucket that bourse cluster init was given, such as s3://backups/bourse. It is required.
   store: null
   schedule: '17 * * * *'
   keepDays: 30
   # Reads every chunk of the store. With restore, it also starts the newest backup in its own pod, and reconciles it.
   verify: {schedule: '47 3 * * *', restore: false}
-  # An existing secret with AWS_ACCESS_KEY_ID and the other variables of docs/operate/backup.md, and BACKUP_KEY. Default: RELEASE-backup
+  # A secret with BACKUP_KEY and the AWS variables, in place of those from bourse cluster init. Default: RELEASE-backup, if it exists
   secret: null
 # Needs the Prometheus operator.
 podMonitor: {enabled: false, labels: {}}

@@ -21,21 +21,28 @@ x-role: &role
     redis: {condition: service_started}
 
 services:
-  # Creates the configuration and the keys at the first start. Each container is a host.
+  # Creates the configuration and the keys at the first start. Each container is a host, and their network never leaves this
+  # machine. The gateway gets a copy of its own folder, so it cannot read the password of the database's owner.
   configuration:
     <<: *role
     depends_on: []
     restart: 'no'
-    volumes: ['configuration:/etc/bourse']
+    volumes: ['configuration:/etc/bourse', 'gateway:/var/lib/bourse']
     entrypoint: [/bin/bash, -euc]
     command:
       - |
-        [ ! -e /etc/bourse/hosts ] || exit 0
         umask 077
-        od -An -N16 -tx8 /dev/urandom | tr -d ' ' > /etc/bourse/postgres-password
-        bourse cluster init --members member-0,member-1,member-2 --gateways gateway --consumers persistence,market-data \
-          --postgres-url jdbc:postgresql://postgres:5432/bourse --postgres-password-file /etc/bourse/postgres-password \
-          --redis-url redis://redis:6379 --heap 1g --out /etc/bourse/hosts
+        if [ ! -e /etc/bourse/hosts ]; then
+          od -An -N16 -tx8 /dev/urandom | tr -d ' ' > /etc/bourse/postgres-password
+          od -An -N16 -tx8 /dev/urandom | tr -d ' ' > /etc/bourse/redis-password
+          bourse cluster init --members member-0,member-1,member-2 --gateways gateway --consumers persistence,market-data \
+            --postgres-url jdbc:postgresql://postgres:5432/bourse --postgres-password-file /etc/bourse/postgres-password \
+            --redis-url redis://redis:6379 --redis-password-file /etc/bourse/redis-password --heap 1g --out /etc/bourse/hosts \
+            --unsafe-no-tunnel --unsafe-plain-text --unsafe-no-backups
+        fi
+        rm -rf /var/lib/bourse/hosts
+        mkdir /var/lib/bourse/hosts
+        cp -r /etc/bourse/hosts/gateway /var/lib/bourse/hosts
 
   member-0:
     <<: *role
@@ -60,7 +67,7 @@ services:
   gateway:
     <<: *role
     command: [run, gateway, --config, /etc/bourse/hosts/gateway/bourse.conf]
-    volumes: ['configuration:/etc/bourse:ro']
+    volumes: ['gateway:/etc/bourse:ro']
     ports: ['127.0.0.1:8080:8080']
     # It covers the highest value of drain-seconds.
     stop_grace_period: 270s
@@ -75,7 +82,10 @@ services:
   redis:
     image: redis:8.8
     restart: unless-stopped
-    command: [redis-server, --save, '']
+    user: '10001'
+    depends_on: {configuration: {condition: service_completed_successfully}}
+    command: [sh, -c, 'exec redis-server --save "" --dir /tmp --requirepass "$$(cat /etc/bourse/redis-password)"']
+    volumes: ['configuration:/etc/bourse:ro']
   prometheus:
     image: prom/prometheus:v3.5.0
     restart: unless-stopped
@@ -117,6 +127,7 @@ configs:
 
 volumes:
   configuration:
+  gateway:
   member-0:
   member-1:
   member-2:

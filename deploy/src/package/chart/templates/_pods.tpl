@@ -31,7 +31,7 @@
 {{- $isBackup := eq $kind "backup" }}
 {{- $source := ternary "consumer" $kind $isBackup }}
 {{- $name := printf "%s-%s" $.Release.Name $source }}
-{{- $options := dict "trusted-proxies" (join "," $.Values.trustedProxies) "binary-port" $.Values.binaryPort "fix-port" $.Values.fixPort -}}
+{{- $options := dict "trusted-proxies" (join "," $.Values.trustedProxies) "unsafe-plain-text" $.Values.unsafeSharedClientAddress "binary-port" $.Values.binaryPort "fix-port" $.Values.fixPort -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
 imagePullSecrets: {{ toJson $.Values.imagePullSecrets }}

@@ -1,3 +1,6 @@
+{{- if not (or .Values.backup.store .Values.unsafeNoBackups) }}
+{{- fail "nothing would take backups: name the bucket, as in --set backup.store=s3://backups/bourse, or for a trial set unsafeNoBackups=true" }}
+{{- end }}
 {{- if .Values.backup.store }}
 {{- $backup := .Values.backup }}
 {{- $context := list . "backup" }}
@@ -29,12 +32,16 @@ spec:
           containers:
             - name: backup
               image: {{ $.Values.image }}
-              envFrom: [{secretRef: {name: {{ $backup.secret | default (printf "%s-backup" $.Release.Name) }}}}]
+              envFrom: [{secretRef: {optional: {{ not $backup.secret }}, name: {{ $backup.secret | default (printf "%s-backup" $.Release.Name) }}}}]
               command:
                 - /bin/bash
                 - -euc
                 - |
                   umask 077
+                  if [ -z "${BACKUP_KEY:-}" ]; then
+                    set -a && . /etc/bourse/backup.env && set +a
+                    BACKUP_KEY=$(cat /etc/bourse/secrets/backup-key)
+                  fi
                   echo "$BACKUP_KEY" > /dev/shm/key
                   exec bourse "$@" --key-file /dev/shm/key
                 - backup

@@ -6,7 +6,7 @@
 {{- if and $expectsIngress (not $hasProxies) (not .Values.unsafeSharedClientAddress) }}
 {{- fail "all users would share the address of the ingress and its limits: name its networks, as in --set 'trustedProxies={10.244.0.0/16}', or for a trial set unsafeSharedClientAddress=true" }}
 {{- end }}
-# The service for clients. Terminate TLS in front of it.
+# The service for clients. Terminate TLS at a trusted proxy in front of it, or give the gateways http-tls.
 apiVersion: v1
 kind: Service
 metadata:

@@ -140,7 +140,7 @@ has_restarted() { # container
 # repeat the init container with the policy Always, publish all ports, and fail at the variable POD_IP.
 pods_of_chart() {
   helm template bourse chart --set image="$(sed -n 's/^  image: //p' containers/compose.yaml)" \
-    --set 'trustedProxies={10.244.0.0/16}' \
+    --set 'trustedProxies={10.244.0.0/16}' --set unsafeNoBackups=true \
     | kubectl label --local --filename - --output json podman=true \
     | jq -r 'select(.kind == "StatefulSet") | .metadata.name as $set | .spec as $spec
       | range(if $set == "bourse-member" then 3 else 1 end) | "\($set)-\(.)" as $pod
@@ -161,7 +161,8 @@ play_chart() {
   podman run --detach --network pods --name redis redis:8.8 redis-server --save ''
   ./bourse cluster init --members "$(echo bourse-member-{0,1,2}.bourse-member | tr ' ' ,)" --gateways bourse-gateway-0.bourse-gateway \
     --consumers bourse-consumer-0.bourse-consumer --postgres-url jdbc:postgresql://postgres/bourse \
-    --postgres-password-file "$WORK/given/password" --redis-url redis://redis --out "$WORK/hosts"
+    --postgres-password-file "$WORK/given/password" --redis-url redis://redis --out "$WORK/hosts" \
+    --unsafe-no-tunnel --unsafe-plain-text --unsafe-no-backups
   for kind in member gateway consumer; do
     mkdir -m 755 "$WORK/bourse-$kind-hosts"
     (cd "$WORK/hosts" && tar -cz bourse-"$kind"-*) | install -m 644 /dev/stdin "$WORK/bourse-$kind-hosts/hosts.tar.gz"
@@ -211,7 +212,10 @@ build_images
 up
 curl --noproxy '*' -sf http://127.0.0.1:8080/api/v1/ready
 compose exec -T gateway bourse status --config $CONFIG
-test "$(podman exec $GATEWAY stat -c %a /etc/bourse/postgres-password)" = 600
+test "$(podman exec bourse-persistence-1 stat -c %a /etc/bourse/postgres-password)" = 600
+if podman exec $GATEWAY grep -rF "$(podman exec bourse-persistence-1 cat /etc/bourse/postgres-password)" /etc/bourse; then exit 1; fi
+bourse sql 'select current_user' --config $CONFIG | grep bourse_gateway
+podman exec $GATEWAY bash -c 'exec 3<> /dev/tcp/redis/6379; printf "PING\r\n" >&3; head -n 1 <&3' | grep NOAUTH
 open_market
 trade
 kill_leader bourse-member-%s-1

@@ -77,10 +77,12 @@ nodeSelector: {disk: ssd}
 tolerations: [{key: exchange, operator: Exists}]
 backup: {store: 's3://backups/bourse'}
 TEXT
-if helm template bourse "$CHART" > /dev/null 2> refusal; then exit 1; fi
+if helm template bourse "$CHART" --set unsafeNoBackups=true > /dev/null 2> refusal; then exit 1; fi
 grep -q trustedProxies= refusal
-helm template bourse "$CHART" --set unsafeSharedClientAddress=true > /dev/null
-helm template bourse "$CHART" --set service.type=LoadBalancer | grep 'externalTrafficPolicy: Local'
+if helm template bourse "$CHART" --set unsafeSharedClientAddress=true > /dev/null 2> refusal; then exit 1; fi
+grep -q backup.store= refusal
+helm template bourse "$CHART" --set unsafeSharedClientAddress=true,unsafeNoBackups=true | grep 'unsafe-plain-text = true'
+helm template bourse "$CHART" --set service.type=LoadBalancer,unsafeNoBackups=true | grep 'externalTrafficPolicy: Local'
 helm lint --strict "$CHART" --values values.yaml --set podMonitor.enabled=true
 helm template bourse "$CHART" --values values.yaml | kubectl apply --dry-run=server --validate=strict --warnings-as-errors --filename -
 helm install bourse "$CHART" --values values.yaml
@@ -93,6 +95,13 @@ has statefulset/bourse-member '.spec.template.spec.topologySpreadConstraints[?(@
 configure gateway bourse-gateway-1
 test "$(stat -c %a pod/etc/secrets/gw-2-key)" = 600
 test "$(grep -cxE 'trusted-proxies = 10.244.0.0/16,10.245.0.0/16|fix-port = 9090|log-history = 16777216' pod/etc/bourse.conf)" = 3
+test ! -e pod/etc/secrets/postgres-owner-password
+# The job of a backup finds the key and the credentials in the files of the first consumer.
+configure consumer bourse-consumer-0
+bash -euc "exec() { echo \"\$AWS_SECRET_ACCESS_KEY\"; }; $(kubectl get cronjob bourse-backup --output \
+  'jsonpath={.spec.jobTemplate.spec.template.spec.containers[0].command[2]}' | sed "s:/etc/bourse:pod/etc:g; s:/dev/shm:pod:g")" |
+  grep -Fx "a \$ecret"
+cmp pod/key pod/etc/secrets/backup-key
 
 echo '== an upgrade while a member crashes in a loop'
 report bourse-member-2 False

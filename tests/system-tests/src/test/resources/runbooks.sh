@@ -58,24 +58,77 @@ start_clients() {
   start_prometheus
 }
 
-capture() { # interface: writes the packets of some orders to a file
-  tcpdump -i "$1" -n -A --immediate-mode -l > "$WORK/capture" 2> "$WORK/tcpdump.log" &
-  local tcpdump=$!
-  await grep -q listening "$WORK/tcpdump.log"
+capture() { # filter, then HOST/INTERFACE: writes the packets of some orders, of their history and of a scrape to a file
+  local place pids=()
+  rm -f "$WORK"/capture-*
+  for place in "${@:2}"; do
+    nsenter --net="/run/netns/${place%/*}" tcpdump -i "${place#*/}" -n -A --immediate-mode -l "$1" \
+      > "$WORK/capture-${place%/*}" 2> "$WORK/tcpdump-${place%/*}" &
+    pids+=($!)
+    await grep -q listening "$WORK/tcpdump-${place%/*}"
+  done
   await_order
-  kill $tcpdump
-  wait $tcpdump || true
-  rm "$WORK/tcpdump.log"
+  cp "$WORK/acknowledged" "$WORK/captured"
+  await is_stored captured
+  http http://10.0.0.13:9401/metrics > /dev/null
+  kill "${pids[@]}"
+  wait "${pids[@]}" || true
+  rm "$WORK"/tcpdump-*
+  cat "$WORK"/capture-* > "$WORK/capture"
 }
 
-assert_encrypted() {
-  capture bourse
+assert_encrypted() { # The same traffic is readable inside the tunnel, and each host sends nothing but WireGuard.
+  capture 'port 8080 or port 9401' 10.0.0.1/bourse
   grep -aq load-10 "$WORK/capture" || fail 'the capture finds no order even inside the tunnel'
-  ip link set br0 promisc on
-  capture br0
+  grep -aq bourse_member "$WORK/capture" || fail 'the capture finds no metric even inside the tunnel'
+  if [ "$STORES_TLS" = off ]; then
+    capture 'port 5432 or port 6379' 10.0.0.20/bourse
+    grep -aq load-10 "$WORK/capture" || fail 'the capture finds no order for PostgreSQL even inside the tunnel'
+    grep -aq '10.0.0.20.6379' "$WORK/capture" || fail 'Redis is not reached through the tunnel'
+  fi
+  capture ip 10.0.0.1/br0 10.0.0.{11,12,13,20}/eth0
   grep -aq '192.0.2.1[123].51820 > 192.0.2.1[123].51820' "$WORK/capture" || fail 'the capture has no packet between members'
-  if grep -aq -e load-10 -e SOL_USDC "$WORK/capture"; then fail 'an order is in clear'; fi
-  ip link set br0 promisc off
+  grep -aq '192.0.2.1[123].51820 > 192.0.2.20.51820' "$WORK/capture" || fail 'the capture has no packet for the stores'
+  if grep -aE '^[0-9:.]{15} IP ' "$WORK/capture" | grep -av '\.51820 > .*\.51820: UDP'; then fail 'a packet avoids the tunnel'; fi
+  if grep -aq -e load-10 -e SOL_USDC -e bourse_member "$WORK/capture"; then fail 'something is in clear'; fi
+}
+
+sql_as() { # role, file of its password on 10.0.0.11, statement
+  http --header "User: $1" --header "Password: $(cat "$WORK/10.0.0.11/root/etc/bourse/secrets/$2")" --data-binary "$3" \
+    "http://10.0.0.1:4318/sql/$DATABASE_HOST/bourse"
+}
+
+assert_safe() { # against plain text, a neighbour of the hosts, a stolen password of a gateway, and the loss of all members
+  local statement
+  on 10.0.0.13 <<'STEP'
+curl --noproxy '*' --silent --interface 192.0.2.13 --json '{"username":"bob@example.org","password":"a long password"}' \
+  http://10.0.0.13:8080/api/v1/session | jq -e '.code == "TLS_REQUIRED"'
+if grep -rF "$(cat postgres-password)" /etc/bourse; then exit 1; fi
+STEP
+  nsenter --net=/run/netns/10.0.0.13 nft insert rule inet firewall input iifname eth0 tcp dport 9401 accept
+  if http --interface br0 --max-time 3 http://10.0.0.13:9401/metrics; then fail 'a neighbour reaches the address in the tunnel'; fi
+  nsenter --net=/run/netns/10.0.0.13 nft delete table ip bourse
+  http --interface br0 http://10.0.0.13:9401/metrics > /dev/null || fail 'the neighbour fails even without the guard'
+
+  [ "$(sql_as bourse_gateway postgres-gateway-password 'select count(*) from audit_log')" -gt 0 ]
+  for statement in 'delete from audit_log' 'update audit_log set action = action' 'truncate audit_log' 'delete from balances'; do
+    [[ "$(sql_as bourse_gateway postgres-gateway-password "$statement")" == *'permission denied'* ]] || fail "allowed: $statement"
+  done
+  [[ "$(sql_as bourse_reader postgres-reader-password 'select * from users')" == *'permission denied'* ]]
+  [ "$(sql "select count(*) from pg_stat_activity where client_addr = '10.0.0.13' and usename <> 'bourse_gateway'")" = 0 ]
+
+  on 10.0.0.11 <<'STEP'
+test -e /run/bourse-backup.timer -a -e /run/bourse-backup-verify.timer
+systemctl start bourse-backup bourse-backup-verify
+bourse check backups --store /mnt/backups/bourse --key-file hosts/*.11/secrets/backup-key
+bourse check setup | tee checked
+grep -E '^OK +backup +the store was last verified' checked
+if grep -E '^WARNING +(tunnel|plain text|backup|Redis)' checked; then exit 1; fi
+mv /etc/bourse/backup.env .
+if bourse check setup > checked; then exit 1; fi
+grep '^FAILURE *backup .*cluster secure' checked
+mv backup.env /etc/bourse
+STEP
 }
 
 assert_unfragmented() { # with the usual MTU of WireGuard, also by long entries of the log and by replays
@@ -275,7 +328,7 @@ fill_disks() { # of two members, to 4 % of free space
 }
 
 lock_orders() {
-  sql 'begin; lock table orders in share mode; select pg_sleep(600)' > "$WORK/lock.log" &
+  sql 'begin; set local role bourse; lock table orders in share mode; select pg_sleep(600)' > "$WORK/lock.log" &
 }
 
 falsify_balance() {
@@ -324,19 +377,19 @@ start_with_former_master_key() {
 damage_store() { # and repair it as the manual says
   expect BackupDamaged
   on 10.0.0.11 <<'STEP'
-truncate --size 10 /var/backups/bourse/chunks/*
-bourse check backups --store /var/backups/bourse --key-file backup-key && exit 1 || [ $? = 4 ]
+truncate --size 10 /mnt/backups/bourse/chunks/*
+runuser -u bourse -- bourse check backups --store /mnt/backups/bourse --key-file /etc/bourse/secrets/backup-key && exit 1 || [ $? = 4 ]
 STEP
   fired BackupDamaged
   on 10.0.0.11 <<'STEP'
-bourse cluster backup --to /var/lib/bourse/backup --store /var/backups/bourse --key-file backup-key
-bourse check backups --store /var/backups/bourse --key-file backup-key --remove-damaged
+systemctl start bourse-backup
+runuser -u bourse -- bourse check backups --store /mnt/backups/bourse --key-file /etc/bourse/secrets/backup-key --remove-damaged
 STEP
 }
 
 restore_too_early() {
   on 10.0.0.11 <<'STEP'
-if bourse cluster restore --from /var/backups/bourse --key-file backup-key --only members 2> refusal; then exit 1; fi
+if bourse cluster restore --from /mnt/backups/bourse --key-file /etc/bourse/secrets/backup-key --only members 2> refusal; then exit 1; fi
 grep 'stop all roles but the members' refusal
 STEP
   # Member 2 stands for a new host.
@@ -352,11 +405,19 @@ start_gateway_too_early() {
   on 10.0.0.11 <<< 'systemctl stop bourse@gateway'
 }
 
+to_redis() {
+  if [ "$STORES_TLS" = on ]; then
+    openssl s_client -quiet -ignore_unexpected_eof -connect 10.0.0.20:6379
+  else
+    (exec 3<> /dev/tcp/10.0.0.20/6379 && cat >&3 && cat <&3)
+  fi
+}
+
 empty_stores() {
   sql 'drop database bourse with (force)' postgres
-  sql 'create database bourse' postgres
+  sql 'create database bourse owner bourse' postgres
   printf 'AUTH %s\r\nFLUSHALL\r\nQUIT\r\n' "$(cat "$WORK/given/redis-password")" \
-    | openssl s_client -quiet -ignore_unexpected_eof -connect 10.0.0.20:6379
+    | to_redis
 }
 
 # ---- A second user

@@ -1,7 +1,7 @@
 # The hosts of the guide, and another one with PostgreSQL and Redis. Each host has a network namespace and its own root folder, an in-memory
 # overlay of this machine's. Guide.java runs this script, runbooks.sh and the steps inside namespaces that end with it.
 # Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program;
-# JAVA_OPTIONS, for all JVMs of Bourse.
+# JAVA_OPTIONS, for all JVMs of Bourse; STORES_TLS, on or off.
 set -euo pipefail
 
 # Substitutes for ssh and systemd. The latter follows the units of the package and of wireguard-tools.
@@ -21,6 +21,8 @@ for unit in "$@"; do
   case $action:$unit in
     enable:wg-quick@bourse) [ -e /run/wireguard/bourse.sock ] || wg-quick up bourse > /var/log/wg-quick.log 2>&1 < /dev/null || exit; continue ;;
     reload:wg-quick@bourse) wg syncconf bourse <(wg-quick strip bourse) || exit; continue ;;
+    enable:bourse-backup*.timer) touch "/run/$unit"; continue ;;
+    start:bourse-backup*) oneshot "$unit" || exit; continue ;;
     *:bourse@*) ;;
     *) continue ;;
   esac
@@ -57,6 +59,15 @@ while true; do
   sleep 1
 done
 TOOL
+  cat > "$1/oneshot" <<'TOOL'
+#!/bin/bash -e
+unit=/usr/lib/systemd/system/$1.service
+eval "$(sed -n 's/^ExecCondition=//p' "$unit")" || exit 0
+set -a
+eval "$(sed -n 's/^Environment=//p; s/^EnvironmentFile=/. /p' "$unit")"
+cd /var/lib/bourse
+eval "HOME=$PWD setpriv --reuid=bourse --regid=bourse --clear-groups $(sed -n 's/^ExecStart=//p' "$unit")"
+TOOL
   chmod +x "$1"/*
 }
 
@@ -76,7 +87,8 @@ add_folders() { # address
     mount -t tmpfs -o mode=1777 "$1" "$root/$folder"
   done
   rm -rf "$root/home/admin" "$root/etc/bourse" "$root/var/lib/bourse"
-  mkdir -p "$root/home/admin" "$root/usr/local/bin" "$root/var/lib/bourse"
+  mkdir -p "$root/home/admin" "$root/usr/local/bin" "$root/var/lib/bourse" "$root/mnt/backups"
+  mount -t tmpfs -o mode=755 backups "$root/mnt/backups"
   mount -t tmpfs -o size=1g data "$root/var/lib/bourse"
   write_tools "$root/usr/local/bin"
   cp "$WORK"/given/* "$root/home/admin"
@@ -134,25 +146,28 @@ make_secrets() { # of PostgreSQL and Redis
     -keyout "$WORK/key.pem" -out "$WORK/given/ca.pem" 2> "$WORK/openssl.log"
 }
 
-start_stores() { # address: PostgreSQL and Redis, with TLS and passwords
+start_stores() { # address: PostgreSQL and Redis with passwords
   local data="$WORK/data-$1"
-  unshare -U "$POSTGRES/bin/initdb" -D "$data" --username=bourse --pwfile="$WORK/given/postgres-password" \
+  unshare -U "$POSTGRES/bin/initdb" -D "$data" --username=postgres --pwfile="$WORK/given/postgres-password" \
     --auth=scram-sha-256 --encoding=UTF8 --locale=C > "$WORK/initdb.log"
-  echo 'hostssl all all 10.0.0.0/24 scram-sha-256' > "$data/pg_hba.conf"
-  echo 'create database bourse' | unshare -U "$POSTGRES/bin/postgres" --single -D "$data" postgres > "$WORK/initdb.log"
+  echo 'host all all 10.0.0.0/24 scram-sha-256' > "$data/pg_hba.conf"
+  printf '%s\n' "create user bourse createrole password '$(cat "$WORK/given/postgres-password")'" \
+    'create database bourse owner bourse' | unshare -U "$POSTGRES/bin/postgres" --single -D "$data" postgres > "$WORK/initdb.log"
   start_postgres "$1"
   start_redis "$1"
 }
 
 start_postgres() { # address
   nsenter --net="/run/netns/$1" unshare -U "$POSTGRES/bin/postgres" -D "$WORK/data-$1" -c listen_addresses=0.0.0.0 \
-    -c unix_socket_directories= -c shared_buffers=48MB -c ssl=on -c "ssl_cert_file=$WORK/given/ca.pem" \
+    -c unix_socket_directories= -c shared_buffers=48MB -c "ssl=$STORES_TLS" -c "ssl_cert_file=$WORK/given/ca.pem" \
     -c "ssl_key_file=$WORK/key.pem" >> "$WORK/postgres.log" 2>&1 &
   stores[postgres]=$!
 }
 
 start_redis() { # address
-  nsenter --net="/run/netns/$1" "$REDIS" --bind 0.0.0.0 --port 0 --tls-port 6379 --tls-auth-clients no --save '' \
+  local ports=(--port 6379)
+  [ "$STORES_TLS" = off ] || ports=(--port 0 --tls-port 6379)
+  nsenter --net="/run/netns/$1" "$REDIS" --bind 0.0.0.0 "${ports[@]}" --tls-auth-clients no --save '' \
     --tls-cert-file "$WORK/given/ca.pem" --tls-key-file "$WORK/key.pem" --tls-ca-cert-file "$WORK/given/ca.pem" \
     --requirepass "$(cat "$WORK/given/redis-password")" >> "$WORK/redis.log" 2>&1 &
   stores[redis]=$!

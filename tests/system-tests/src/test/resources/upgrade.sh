@@ -52,6 +52,13 @@ bourse check stores
 STEP
 }
 
+assert_unsafe() { # The files of the previous release are unchanged.
+  on 10.0.0.13 <<'STEP'
+if bourse check setup > checked; then exit 1; fi
+test "$(grep -cE '^FAILURE +(plain text|PostgreSQL +the role of gateway|backup).*bourse cluster secure' checked)" = 3
+STEP
+}
+
 upgrade_one_member_further() { # to a package whose version has 99 as its third number; this build becomes the previous package
   local next="$WORK/next" home="$WORK/10.0.0.13/root/home/admin"
   dpkg-deb --raw-extract "$THIS_PACKAGE" "$next"
@@ -67,5 +74,10 @@ upgrade_one_member_further() { # to a package whose version has 99 as its third 
 
 assert_rolled_back() {
   assert_versions "$version" "$version" "$version"
+}
+
+assert_secured() {
+  grep -q 'orders-per-10-seconds = 100000' "$WORK/10.0.0.13/root/etc/bourse/bourse.conf"
+  assert_safe
   stop_orders
 }

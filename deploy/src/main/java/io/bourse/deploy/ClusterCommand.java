@@ -41,7 +41,8 @@ import java.nio.file.Path;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
-        InstallCommand.class, PromoteCommand.class, HandoverCommand.class, ResolveCommand.class},
+        InstallCommand.class, SecureCommand.class, DatabaseRolesCommand.class, PromoteCommand.class, HandoverCommand.class,
+        ResolveCommand.class},
     description = "Runs an exchange with a process for each role, and manages its members.")
 public final class ClusterCommand implements Runnable {
     @Spec
@@ -50,7 +51,7 @@ public final class ClusterCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: up, kill-leader, kill, start, handover, "
-            + "restart, replace, backup, restore, resolve, init, install, promote or key");
+            + "restart, replace, backup, restore, resolve, init, install, secure, database-roles, promote or key");
     }
 
     @Command(name = "up", mixinStandardHelpOptions = true, description = "Starts every process that is not running, and " +

@@ -9,12 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 
 /** Writes the configuration folder of one host: a {@link HostFile} and the files that it refers to. */
 final class HostFileWriter {
     private static final String HEADER = """
-        # Bourse on %s. Written by bourse cluster init; yours to edit. Each role reads it when it starts:
+        # Bourse on %s. This file is from bourse cluster init, and yours to edit. Each role reads it when it starts:
         #   bourse run member --config /etc/bourse/bourse.conf
         # Below [all] and the name of a role: option = value, as bourse run ROLE --options shows them. Paths begin at this folder.
         """;
@@ -75,11 +74,5 @@ final class HostFileWriter {
                 role.check(written.arguments(role));
             }
         }
-    }
-
-    /** Names of the roles that the host runs. */
-    List<String> roles() {
-        return text.toString().lines().filter(line -> line.startsWith("[")).map(line -> line.substring(1, line.length() - 1))
-            .filter(name -> HostRole.of(name).filter(HostRole::isProcess).isPresent()).toList();
     }
 }

@@ -1,48 +1,47 @@
 package io.bourse.deploy;
 
 import io.bourse.config.Principal;
+import io.bourse.deploy.config.BackupSchedule;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.config.StoreUrl;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.gateway.business.users.MasterKeyRotation;
 import io.bourse.net.Authorities;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the configuration of a multi-host exchange, one folder per host. */
 @Command(
     name = "init", mixinStandardHelpOptions = true, sortOptions = false,
-    description = "Writes the configuration of an exchange over several hosts: for each host a folder with a readable file and "
-        + "the keys that it needs, to be copied to /etc/bourse there. Touches nothing else.")
+    description = "Writes the configuration of an exchange over several hosts: for each host a folder with a readable file, "
+        + "the keys that it needs and its part of a WireGuard tunnel. Touches nothing else.")
 final class InitCommand implements Callable<Integer> {
-    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
     private static final int CONSUMER_HOSTS = 2;
 
     @Option(names = "--members", split = ",", required = true, paramLabel = "HOST",
-        description = "Names or addresses of the hosts of the members, separated by commas: 1, 3, 5 or 7.")
+        description = "Real names or addresses of the hosts of the members, separated by commas: 1, 3, 5 or 7.")
     private List<String> members;
 
     @Option(names = "--gateways", split = ",", paramLabel = "HOST",
@@ -55,11 +54,12 @@ final class InitCommand implements Callable<Integer> {
     private List<String> consumers;
 
     @Option(names = "--postgres-url", required = true, paramLabel = "URL",
-        description = "jdbc:postgresql://host:port/database, preferably with ?sslmode=verify-full. The database must exist.")
+        description = "jdbc:postgresql://host:port/database. Its host joins the tunnel, unless the URL has " +
+            "?sslmode=verify-full, as for a managed database. The database must exist.")
     private String postgresUrl;
 
     @Option(names = "--postgres-user", defaultValue = PostgresServer.USER, paramLabel = "USER",
-        description = "PostgreSQL role that owns the database. Default: ${DEFAULT-VALUE}")
+        description = "PostgreSQL role that owns the database, and may create roles. Default: ${DEFAULT-VALUE}")
     private String postgresUser;
 
     @Option(names = "--postgres-password-file", required = true, paramLabel = "FILE",
@@ -67,19 +67,20 @@ final class InitCommand implements Callable<Integer> {
     private Path postgresPasswordFile;
 
     @Option(names = "--postgres-gateway-password-file", paramLabel = "FILE", description = "File with the password of the role "
-        + "USER_gateway, which cannot change history. Then only persistence gets the owner's password. Default: one role for all")
+        + "USER_gateway, which only reads history and users. Default: a new password")
     private Path gatewayPasswordFile;
 
     @Option(names = "--postgres-reader-password-file", paramLabel = "FILE", description = "File with the password of the role "
-        + "USER_reader, which only reads history, for market-data. Default: the role of the gateways")
+        + "USER_reader, which only reads history, for market-data. Default: a new password")
     private Path readerPasswordFile;
 
     @Option(names = "--redis-url", required = true, paramLabel = "URL",
-        description = "redis://[user@]host[:port], or rediss:// for TLS. Use a dedicated Redis: it may be emptied at any time.")
+        description = "redis://[user@]host[:port], whose host joins the tunnel, or rediss:// for TLS. Use a dedicated Redis: " +
+            "it may be emptied at any time.")
     private String redisUrl;
 
-    @Option(names = "--redis-password-file", paramLabel = "FILE", description = "File with the Redis password. Default: none")
-    private Path redisPasswordFile;
+    @Mixin
+    private SafetyOptions safety = new SafetyOptions();
 
     @Option(names = "--ca-file", paramLabel = "FILE", description = "CA certificates (PEM) for verifying PostgreSQL and Redis. " +
         "Default: the Java trust store")
@@ -105,32 +106,42 @@ final class InitCommand implements Callable<Integer> {
         description = "Where a host keeps the data of its member. Default: ${DEFAULT-VALUE}")
     private Path dataDir;
 
-    @Option(names = "--keys-from", paramLabel = "DIR", description = "Output of an earlier cluster init whose keys stay valid, "
-        + "to add gateways or consumers. Name the new hosts last. Default: new keys")
+    @Option(names = "--keys-from", paramLabel = "DIR", description = "Output of an earlier cluster init whose keys, tunnel and "
+        + "backup store stay, to add gateways or consumers. Name the new hosts last. Default: new keys")
     private Path earlier;
 
     @Option(names = "--standby-of", paramLabel = "DIR", description = "Output of cluster init for the first site. These hosts "
         + "are then a second site, which follows it until cluster promote. They need a PostgreSQL and a Redis of their own.")
     private Path firstSite;
 
-    @Option(names = "--wireguard", split = ",", paramLabel = "ADDRESS=HOST", description = "Also writes a WireGuard tunnel: "
-        + "for each address in it, the host outside. It needs the addresses of all roles, and may have others. Default: none")
-    private Map<String, String> tunnel;
-
-    @Option(names = "--trusted-proxies", paramLabel = "NETWORKS", description = "Load balancers in front of the gateways, which "
-        + "name the client in X-Forwarded-For, separated by commas. Default: none")
-    private String trustedProxies;
-
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder to make, with a folder for each host.")
     private Path out;
 
+    private Addresses addresses;
+    private Optional<BackupSchedule> schedule;
+
     @Override
     public Integer call() {
-        gateways = gateways == null ? members : gateways;
-        consumers = consumers == null ? members.subList(0, Math.min(CONSUMER_HOSTS, members.size())) : consumers;
-        requireHosts("--members", members);
-        requireHosts("--gateways", gateways);
-        requireHosts("--consumers", consumers);
+        write(safety, false);
+        for (final String host : addresses.tunnel().map(Tunnel::hosts).orElseGet(this::hosts)) {
+            final Path folder = out.resolve(addresses.outside(host));
+            final String roles = Files.exists(HostFile.in(folder)) ?
+                String.join(", ", HostFile.read(HostFile.in(folder)).processNames()) : "no role";
+            System.out.println("wrote " + folder + ": " + roles
+                + (addresses.tunnel().isEmpty() ? "" : ", at " + addresses.inside(host) + " in the tunnel"));
+        }
+        System.out.println("Run bourse cluster install. Keep a copy of " + out + " offline: it has every key"
+            + (schedule.isEmpty() ? "." : ", and no backup can be restored without it."));
+        return 0;
+    }
+
+    /** @param isAddingTunnel whether the hosts of the earlier output may get other addresses */
+    void write(final SafetyOptions chosen, final boolean isAddingTunnel) {
+        safety = chosen;
+        members = Addresses.hosts("--members", members);
+        gateways = gateways == null ? members : Addresses.hosts("--gateways", gateways);
+        consumers = consumers == null ? members.subList(0, Math.min(CONSUMER_HOSTS, members.size()))
+            : Addresses.hosts("--consumers", consumers);
         if (members.size() % 2 == 0) {
             throw new StartupException(
                 "--members must be an odd number of hosts, since a majority of them decides, not " + members.size());
@@ -138,29 +149,30 @@ final class InitCommand implements Callable<Integer> {
         if (earlier != null && firstSite != null) {
             throw new StartupException("--standby-of takes the keys from there: leave out --keys-from");
         }
-        if (tunnel != null) {
-            requireHosts("--wireguard", List.copyOf(tunnel.values()));
-            new Tunnel(tunnel).require(hosts());
-        }
         if (Files.exists(out)) {
             throw new StartupException(out + " is there already, and may hold the only copy of a key: choose another name");
         }
         final Secrets keys = new Secrets(out.toAbsolutePath().resolve("keys"));
+        final Path keysFrom = earlier == null ? firstSite : earlier;
         try {
+            chooseAddresses(keysFrom, isAddingTunnel);
+            chooseSchedule(keysFrom);
             Files.createDirectories(keys.folder());
             Files.setPosixFilePermissions(out, PosixFilePermissions.fromString("rwx------"));
-            final Path keysFrom = earlier == null ? firstSite : earlier;
             if (keysFrom != null) {
                 copyKeys(keysFrom, keys);
             }
+            copyPassword(postgresPasswordFile, keys.ownerPasswordFile());
+            copyPassword(gatewayPasswordFile, keys.gatewayPasswordFile());
+            copyPassword(readerPasswordFile, keys.readerPasswordFile());
             for (final String host : hosts()) {
                 write(host, keys);
             }
             if (keysFrom != null) {
                 copyRetiredKeys(keysFrom);
             }
-            if (tunnel != null) {
-                new Tunnel(tunnel).write(out, keysFrom);
+            if (addresses.tunnel().isPresent()) {
+                addresses.tunnel().get().write(out);
             }
             DataFolder.deleteTree(keys.folder());
         } catch (final IOException | IllegalArgumentException | StartupException e) {
@@ -168,19 +180,66 @@ final class InitCommand implements Callable<Integer> {
             DataFolder.deleteTree(out);
             throw new StartupException("no configuration was written: " + e.getMessage(), e);
         }
-        System.out.println("Run bourse cluster install, or copy each folder to /etc/bourse of its host. Keep " + out
-            + " in a safe place: it has every key.");
-        return 0;
     }
 
-    private void copyKeys(final Path from, final Secrets keys) throws IOException {
-        final HostFile member = hostWith(from, HostRole.MEMBER);
-        final HostFile gateway = hostWith(from, HostRole.GATEWAY);
-        if (firstSite == null && !ConfigOption.operator(member).endpoints().hosts().equals(members)) {
+    /** Afterwards, the lists of hosts and the URLs have the addresses that the roles use. */
+    private void chooseAddresses(final Path keysFrom, final boolean isAddingTunnel) throws IOException {
+        final Optional<Tunnel> existing = keysFrom == null ? Optional.empty() : Tunnel.read(keysFrom);
+        final List<String> stores =
+            Stream.of(StoreUrl.postgres(postgresUrl), StoreUrl.redis(redisUrl)).flatMap(url -> url.hosts().stream()).toList();
+        addresses = new Addresses(safety.tunnel(hosts(), stores, existing), safety);
+        if (keysFrom != null && existing.isEmpty() && addresses.tunnel().isPresent() && !isAddingTunnel) {
+            throw new StartupException(keysFrom + " has no tunnel: run bourse cluster secure first, or add --unsafe-no-tunnel");
+        }
+        members = inside("--members", members);
+        gateways = inside("--gateways", gateways);
+        consumers = inside("--consumers", consumers);
+        postgresUrl = addresses.postgresUrl(postgresUrl);
+        redisUrl = addresses.redisUrl(redisUrl);
+        addresses.trustedProxies();
+        inside("--peers", Addresses.hosts("--peers", safety.peers()));
+        if (earlier != null && !(isAddingTunnel && existing.isEmpty()) && !members.equals(
+            Addresses.hosts("--keys-from", ConfigOption.operator(hostWith(earlier, HostRole.MEMBER)).endpoints().hosts()))) {
             throw new StartupException("the members of a cluster are fixed: use the same --members as in " + earlier);
         }
+    }
+
+    private List<String> inside(final String option, final List<String> hosts) {
+        return Addresses.hosts(option, hosts.stream().map(addresses::inside).toList());
+    }
+
+    private void chooseSchedule(final Path keysFrom) throws IOException {
+        final Optional<Path> file = keysFrom == null ? Optional.empty() : kept(keysFrom, BackupSchedule.FILE);
+        final Optional<BackupSchedule> existing = file.isEmpty() ? Optional.empty() : BackupSchedule.in(file.get().getParent());
+        schedule = safety.schedule(existing.filter(_ -> firstSite == null), gateways.contains(consumers.getFirst()));
+        if (firstSite != null && schedule.isPresent() && schedule.map(BackupSchedule::store).equals(
+            existing.map(BackupSchedule::store))) {
+            throw new StartupException("after a promotion, the log differs from the first site's: name another --backup-store");
+        }
+    }
+
+    private static void copyKeys(final Path from, final Secrets keys) throws IOException {
+        final HostFile member = hostWith(from, HostRole.MEMBER);
+        final HostFile gateway = hostWith(from, HostRole.GATEWAY);
         Files.copy(member.file(HostRole.MEMBER, "cluster-key-file"), keys.clusterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(gateway.file(HostRole.GATEWAY, "master-key-file"), keys.masterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
+        for (final Path secret : List.of(keys.gatewayPasswordFile(), keys.readerPasswordFile(), keys.backupKeyFile())) {
+            copyPassword(kept(from, "secrets/" + secret.getFileName()).orElse(null), secret);
+        }
+    }
+
+    /** @param given null to keep the generated one */
+    private static void copyPassword(final Path given, final Path copy) throws IOException {
+        if (given != null) {
+            DataFolder.writeAtomically(copy, Secrets.read(given) + "\n", "rw-------");
+        }
+    }
+
+    /** A file of that name in the folder of any host. */
+    private static Optional<Path> kept(final Path from, final String name) throws IOException {
+        try (Stream<Path> folders = Files.list(from)) {
+            return folders.sorted().map(folder -> folder.resolve(name)).filter(Files::exists).findFirst();
+        }
     }
 
     /** Older backups need them, so the newest output has every key. */
@@ -188,7 +247,7 @@ final class InitCommand implements Callable<Integer> {
         final Path masterKey = hostWith(from, HostRole.GATEWAY).file(HostRole.GATEWAY, "master-key-file");
         for (final Path retired : MasterKeyRotation.retiredBeside(masterKey)) {
             for (final String gateway : gateways) {
-                Files.copy(retired, out.resolve(gateway).resolve("secrets").resolve(retired.getFileName()));
+                Files.copy(retired, out.resolve(addresses.outside(gateway)).resolve("secrets").resolve(retired.getFileName()));
             }
         }
     }
@@ -228,7 +287,8 @@ final class InitCommand implements Callable<Integer> {
     }
 
     private void write(final String host, final Secrets keys) throws IOException {
-        final HostFileWriter writer = new HostFileWriter(out.toAbsolutePath().resolve(host));
+        final Path folder = out.toAbsolutePath().resolve(addresses.outside(host));
+        final HostFileWriter writer = new HostFileWriter(folder);
         common(writer, host, keys);
         if (members.contains(host)) {
             writer.section(HostRole.MEMBER, "A member of the cluster.", "-Xmx" + heap)
@@ -242,24 +302,26 @@ final class InitCommand implements Callable<Integer> {
                 .set("gateway-id", gateways.indexOf(host) + 1)
                 .secret("principal-key-file", key(keys, Principal.GATEWAY, gateways, host))
                 .secret("master-key-file", keys.masterKeyFile())
-                .set("http-host", host).set("http-port", httpPort)
+                .set("http-host", addresses.hasProxyOutside() ? "0.0.0.0" : host).set("http-port", httpPort)
                 // Hosts with loopback addresses share a machine.
                 .set("operator-host", host.startsWith("127.") ? host : Settings.HOST).set("operator-port", operatorPort);
-            if (trustedProxies != null) {
-                writer.set("trusted-proxies", trustedProxies);
+            if (!safety.trustedProxies().isEmpty()) {
+                writer.set("trusted-proxies", String.join(",", addresses.trustedProxies()));
             }
         }
         if (consumers.contains(host)) {
             writer.section(HostRole.PERSISTENCE, "Writes PostgreSQL; one instance is active and the others stand by.", "-Xmx512m")
-                .secret("principal-key-file", key(keys, Principal.PERSISTENCE, consumers, host));
-            if (gatewayPasswordFile != null) {
-                postgresRole(writer, postgresUser, postgresPasswordFile, keys.postgresPasswordFile());
-            }
+                .secret("principal-key-file", key(keys, Principal.PERSISTENCE, consumers, host))
+                .secret(HostFile.GATEWAY_PASSWORD_FILE, keys.gatewayPasswordFile())
+                .secret(HostFile.READER_PASSWORD_FILE, keys.readerPasswordFile());
+            postgresRole(writer, "", keys.ownerPasswordFile());
             writer.section(HostRole.MARKET_DATA, "Writes Redis; one instance is active and the others stand by.", "-Xmx512m")
                 .secret("principal-key-file", key(keys, Principal.MARKET_DATA, consumers, host));
-            if (readerPasswordFile != null) {
-                postgresRole(writer, postgresUser + PostgresServer.READER_SUFFIX, readerPasswordFile, keys.readerPasswordFile());
-            }
+            postgresRole(writer, PostgresServer.READER_SUFFIX, keys.readerPasswordFile());
+        }
+        if (schedule.isPresent() && host.equals(consumers.getFirst())) {
+            schedule.get().write(folder);
+            Files.copy(keys.backupKeyFile(), folder.resolve(BackupSchedule.KEY), StandardCopyOption.COPY_ATTRIBUTES);
         }
         if (firstSite != null && host.equals(consumers.getFirst())) {
             standby(writer, host, keys);
@@ -267,24 +329,24 @@ final class InitCommand implements Callable<Integer> {
         writer.section(HostRole.OPERATOR, "How commands on this host, such as bourse status, reach the exchange.", "")
             .secret("principal-key-file", key(keys, Principal.ADMIN, List.copyOf(hosts()), host))
             .set("host", host);
-        writer.write(host);
-        System.out.println("wrote " + out.resolve(host) + ": " + String.join(", ", writer.roles()));
+        writer.write(addresses.outside(host));
     }
 
     /** Writes the options that several roles share. */
     private void common(final HostFileWriter writer, final String host, final Secrets keys) throws IOException {
         writer.section(HostFile.ALL, "For every role of this host that knows the option.")
             .set("cluster-hosts", String.join(",", members)).set("cluster-port-base", clusterPortBase)
-            .set("postgres-url", postgresUrl)
-            .set("redis-url", redisPasswordFile == null ? redisUrl : withPassword(redisUrl, Secrets.read(redisPasswordFile)));
+            .set("postgres-url", postgresUrl).set("redis-url", redisUrl);
         writer.set("gateway-urls",
             gateways.stream().map(each -> "http://" + each + ":" + httpPort).collect(Collectors.joining(",")));
-        if (gatewayPasswordFile == null) {
-            postgresRole(writer, postgresUser, postgresPasswordFile, keys.postgresPasswordFile());
-        } else {
-            postgresRole(writer, postgresUser + PostgresServer.GATEWAY_SUFFIX, gatewayPasswordFile, keys.gatewayPasswordFile());
+        postgresRole(writer, PostgresServer.GATEWAY_SUFFIX, keys.gatewayPasswordFile());
+        writer.set(HostFile.METRICS_HOST, host).set(HostFile.UNSAFE_PLAIN_TEXT, safety.isPlainTextAllowed());
+        addresses.tunnel().ifPresent(tunnel -> writer.set(HostFile.TUNNEL, tunnel.network()));
+        if (safety.isWithoutTunnel()) {
+            writer.set(HostFile.UNSAFE_NO_TUNNEL, true);
         }
-        writer.set(HostFile.METRICS_HOST, host);
+        schedule.ifPresentOrElse(
+            _ -> writer.set(HostFile.BACKUP_HOST, consumers.getFirst()), () -> writer.set(HostFile.UNSAFE_NO_BACKUPS, true));
         if (firstSite != null) {
             writer.set(HostFile.SECOND_SITE, true);
         }
@@ -294,32 +356,11 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private static void postgresRole(final HostFileWriter writer, final String user, final Path password, final Path copy)
-        throws IOException {
-        DataFolder.writeAtomically(copy, Secrets.read(password) + "\n", "rw-------");
-        writer.set("postgres-user", user).secret("postgres-password-file", copy);
+    private void postgresRole(final HostFileWriter writer, final String suffix, final Path password) throws IOException {
+        writer.set("postgres-user", postgresUser + suffix).secret("postgres-password-file", password);
     }
 
     private static Path key(final Secrets keys, final Principal kind, final List<String> hosts, final String host) {
         return keys.principalKeyFile(kind.named(hosts.indexOf(host) + 1));
-    }
-
-    private static String withPassword(final String url, final String password) {
-        final int begin = url.indexOf("://") + "://".length();
-        final int at = url.indexOf('@');
-        final String user = at < 0 ? "" : url.substring(begin, at);
-        final String encoded = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
-        return url.substring(0, begin) + user + ":" + encoded + "@" + url.substring(at < 0 ? begin : at + 1);
-    }
-
-    private static void requireHosts(final String option, final List<String> hosts) {
-        for (final String host : hosts) {
-            if (!HOST.matcher(host).matches()) {
-                throw new StartupException(option + " must be names or addresses of hosts, not '" + host + "'");
-            }
-        }
-        if (new HashSet<>(hosts).size() < hosts.size()) {
-            throw new StartupException(option + " names a host twice");
-        }
     }
 }

@@ -12,6 +12,7 @@ import io.bourse.deploy.metrics.MetricsEndpoint;
 import io.bourse.deploy.recovery.StandbyProcess;
 import io.bourse.deploy.recovery.members.MemberProcess;
 import io.bourse.deploy.roles.RoleLog;
+import io.bourse.deploy.servers.DatabaseRoles;
 import io.bourse.deploy.warmup.StartingRole;
 import io.bourse.deploy.warmup.WarmUp;
 import org.slf4j.LoggerFactory;
@@ -79,6 +80,9 @@ final class RunCommand implements Callable<Integer> {
             } else {
                 if (host.isSecondSite()) {
                     StandbyProcess.awaitPromotion(host, role);
+                }
+                if (role == HostRole.PERSISTENCE) {
+                    new DatabaseRoles(host).createMissing();
                 }
                 role.run(arguments);
             }

@@ -68,7 +68,8 @@ class CommandsTest {
     void shouldNotRestartAMemberIntoAVersionThatCannotRunBesideTheOthers() throws IOException {
         final int portBase = FreePorts.clusterBlock(1);
         assertEquals(0, Bourse.execute("cluster", "init", "--members", "127.0.0.1", "--cluster-port-base", "" + portBase,
-            "--postgres-url", "jdbc:postgresql://127.0.0.1:1/none", "--redis-url", "redis://127.0.0.1:1", "--out", data(),
+            "--postgres-url", "jdbc:postgresql://127.0.0.1:1/none", "--redis-url", "redis://:secret@127.0.0.1:1",
+            "--out", data(), "--unsafe-no-backups",
             "--postgres-password-file", Files.writeString(temporary.resolve("password"), "secret").toString()));
         final Path host = Path.of(data(), "127.0.0.1");
         try (ControlPort _ = new ControlPort(new ClusterEndpoints(List.of("127.0.0.1"), portBase), 0,

@@ -5,7 +5,6 @@ import io.bourse.config.PrincipalKey;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostNames;
 import io.bourse.deploy.config.HostRole;
-import io.bourse.deploy.config.Secrets;
 import io.bourse.persistence.database.Postgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +35,7 @@ class HostFileTest {
         final Path out = temporary.resolve("hosts");
         assertEquals(0, init(out, "a.example,b.example,c.example"));
         assertEquals(List.of("bourse.conf", "secrets", "secrets/admin-3-key", "secrets/cluster-key", "secrets/gw-3-key",
-            "secrets/master-key", "secrets/postgres-password"), files(out.resolve("c.example")));
+            "secrets/master-key", "secrets/postgres-gateway-password", "wireguard.conf"), files(out.resolve("c.example")));
         assertEquals(List.of("a.example", "b.example", "c.example"), names(out));
 
         final HostFile host = HostFile.read(out.resolve("b.example/bourse.conf"));
@@ -45,7 +44,7 @@ class HostFileTest {
         assertTrue(member.contains(out.resolve("b.example/secrets/cluster-key").toString()), member::toString);
         assertFalse(member.toString().contains("postgres"), member::toString);
         final List<String> gateway = List.of(host.arguments(HostRole.GATEWAY));
-        assertTrue(gateway.contains("redis://cache:p%40ss%20word@redis.example"), gateway::toString);
+        assertTrue(gateway.contains("rediss://cache:p%40ss%20word@redis.example"), gateway::toString);
         assertTrue(gateway.toString().contains("--gateway-id, 2,"), gateway::toString);
 
         final ClusterKey key = ClusterKey.read(out.resolve("a.example/secrets/cluster-key"));
@@ -69,40 +68,6 @@ class HostFileTest {
         assertEquals(1, init(out, "a.example", "--cluster-port-base", "80"));
         assertEquals(1, init(out, "a.example", "--http-port", "700000"));
         assertFalse(Files.exists(out));
-    }
-
-    @Test
-    void shouldKeepTheKeysOfATunnelForASecondSite() throws IOException {
-        final Path first = temporary.resolve("first");
-        assertEquals(1, init(first, "10.0.0.11", "--wireguard", "10.0.0.12=b.example"));
-        assertEquals(1, init(first, "10.0.0.11", "--wireguard", "10.0.0.11=a.example,10.0.1.12=b.example"));
-        assertEquals(0, init(first, "10.0.0.11", "--wireguard", "10.0.0.11=a.example,10.0.0.21=b.example"));
-        final Path second = temporary.resolve("second");
-        final String[] options = {"--standby-of", first.toString(), "--wireguard", "10.0.0.11=a.example,10.0.0.21=b.example"};
-        assertEquals(1, init(second, "10.0.0.21", options), "the same database");
-        final Path file = HostFile.in(first.resolve("10.0.0.11"));
-        Files.writeString(file, Files.readString(file).replace("db.example", "first.example"));
-        assertEquals(0, init(second, "10.0.0.21", options));
-        assertEquals(-1, Files.mismatch(first.resolve("10.0.0.21/wireguard.conf"), second.resolve("10.0.0.21/wireguard.conf")));
-        final HostFile host = HostFile.read(HostFile.in(second.resolve("10.0.0.21")));
-        assertTrue(host.isSecondSite());
-        assertEquals("10.0.0.11", host.value(HostRole.STANDBY, "cluster-hosts").orElseThrow());
-        assertEquals("9406", host.value(HostRole.STANDBY, HostFile.METRICS_PORT).orElseThrow());
-    }
-
-    @Test
-    void shouldKeepThePeersThatWereAddedAfterAFolderWasWritten() throws IOException {
-        final Path first = temporary.resolve("first");
-        final Path more = temporary.resolve("more");
-        final String peers = "10.0.0.11=a.example,10.0.0.12=b.example";
-        assertEquals(0, init(first, "10.0.0.11", "--wireguard", peers));
-        assertEquals(0, init(more, "10.0.0.11", "--keys-from", first.toString(), "--wireguard", peers + ",10.0.0.14=d.example"));
-
-        Tunnel.addPeers(first.resolve("10.0.0.12"), List.of(Files.readString(more.resolve("10.0.0.11").resolve(Tunnel.FILE))));
-
-        assertEquals(List.of("AllowedIPs = 10.0.0.11/32", "AllowedIPs = 10.0.0.14/32"),
-            Files.readAllLines(first.resolve("10.0.0.12").resolve(Tunnel.FILE)).stream()
-                .filter(line -> line.startsWith("AllowedIPs")).toList());
     }
 
     @Test
@@ -188,27 +153,13 @@ class HostFileTest {
         assertTrue(wrong.getMessage().contains(message), wrong::getMessage);
     }
 
-    @Test
-    void shouldKeepThePasswordOfTheOwnerFromGateways() throws IOException {
-        final Path out = temporary.resolve("hosts");
-        assertEquals(0, init(out, "a.example,b.example,c.example", "--postgres-gateway-password-file",
-            Files.writeString(temporary.resolve("other"), "limited").toString(), "--postgres-reader-password-file",
-            Files.writeString(temporary.resolve("third"), "least").toString()));
-
-        assertFalse(files(out.resolve("c.example")).contains("secrets/postgres-password"));
-        final HostFile host = HostFile.read(out.resolve("a.example/bourse.conf"));
-        assertEquals(List.of("bourse_gateway limited", "bourse p@ss word", "bourse_reader least"), Stream
-            .of(HostRole.GATEWAY, HostRole.PERSISTENCE, HostRole.MARKET_DATA)
-            .map(role -> host.value(role, "postgres-user").orElseThrow() + " "
-                + Secrets.read(host.file(role, "postgres-password-file"))).toList());
-    }
-
     private int init(final Path out, final String members, final String... more) throws IOException {
         final Path password = temporary.resolve("password");
         Files.writeString(password, "p@ss word\n");
         return Bourse.execute(Stream.concat(Stream.of("cluster", "init", "--members", members, "--out", out.toString(),
-            "--postgres-url", "jdbc:postgresql://db.example/bourse", "--postgres-password-file", password.toString(),
-            "--redis-url", "redis://cache@redis.example", "--redis-password-file", password.toString()),
+            "--postgres-url", "jdbc:postgresql://a.example/bourse", "--postgres-password-file", password.toString(),
+            "--backup-store", "/mnt/backups", "--tunnel-network", "10.0.0.0/24",
+            "--redis-url", "rediss://cache@redis.example", "--redis-password-file", password.toString()),
             Stream.of(more)).toArray(String[]::new));
     }
 

@@ -53,7 +53,7 @@ public record RedisUrl(
     }
 
     /** @throws IllegalArgumentException if the text has none of the {@link #FORMS}; the message omits the password */
-    static RedisUrl parse(final String text) {
+    public static RedisUrl parse(final String text) {
         for (final Topology topology : Topology.values()) {
             final Matcher url = topology.form.matcher(text);
             if (url.matches() && !text.matches(".*%(?!\\p{XDigit}{2}).*")) {

@@ -3,6 +3,7 @@ package io.bourse.deploy.admin;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.OperatorOptions;
 import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.StartupException;
 import picocli.CommandLine.Option;
@@ -12,6 +13,7 @@ import tools.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 
 /** The gateway and the key of a command that uses the REST interface. */
@@ -52,7 +54,10 @@ final class RestOptions {
             return List.of(LOCAL);
         }
         try {
-            return ConfigOption.operator(HostFile.read(installed)).gatewayUrls();
+            final OperatorOptions options = ConfigOption.operator(HostFile.read(installed));
+            // Without a tunnel, only the gateway of this host takes its plain text.
+            return options.gatewayUrls().stream()
+                .sorted(Comparator.comparing(each -> !each.contains("//" + options.host() + ":"))).toList();
         } catch (final IllegalArgumentException e) {
             throw new StartupException(e.getMessage(), e);
         }

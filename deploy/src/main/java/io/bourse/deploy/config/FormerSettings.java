@@ -37,6 +37,11 @@ public final class FormerSettings {
         return arguments.stream().filter(argument -> !argument.startsWith("--first-event-format=")).toList();
     }
 
+    /** Whether a line begins a host's configuration as releases up to 0.12.0 wrote it. */
+    static boolean isHeader(final String line) {
+        return line.contains(". Written by bourse cluster init; yours to edit.");
+    }
+
     /** Translates the values of a host's configuration, which belongs to the operator and may be read-only. */
     static void translate(final Map<String, String> values) {
         final String profile = values.remove("profile");

@@ -24,10 +24,11 @@ import java.util.regex.Pattern;
  * folder of the file. A {@code #} at the start of a line or after a blank begins a comment, see {@link HostValue}.
  * A section may be opened again, to replace earlier values.
  *
- * @param path     of the file
- * @param sections option values by section name and option
+ * @param path      of the file
+ * @param sections  option values by section name and option
+ * @param isEarlier whether {@code cluster init} wrote it in a release whose gateways took plain text from anywhere
  */
-public record HostFile(Path path, Map<String, Map<String, String>> sections) {
+public record HostFile(Path path, Map<String, Map<String, String>> sections, boolean isEarlier) {
     /** Path in the Debian package. */
     public static final String DEFAULT = "/etc/bourse/bourse.conf";
     /** Section whose options apply to every role that knows them. */
@@ -39,6 +40,18 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
 
     /** {@code true} on the hosts of a second site, whose roles wait for its promotion. */
     public static final String SECOND_SITE = "second-site";
+
+    /** Network of the WireGuard tunnel. */
+    public static final String TUNNEL = "tunnel";
+    /** The host that has the {@link BackupSchedule}. */
+    public static final String BACKUP_HOST = "backup-host";
+    /** In the section of persistence, the password files of the database roles that it creates. */
+    public static final String GATEWAY_PASSWORD_FILE = "postgres-gateway-password-file";
+    public static final String READER_PASSWORD_FILE = "postgres-reader-password-file";
+    /** {@code true} for each unsafe choice that the operator has made. */
+    public static final String UNSAFE_NO_TUNNEL = "unsafe-no-tunnel";
+    public static final String UNSAFE_PLAIN_TEXT = "unsafe-plain-text";
+    public static final String UNSAFE_NO_BACKUPS = "unsafe-no-backups";
 
     /** Address on which {@link MetricsEndpoint} listens. */
     public static final String METRICS_HOST = "metrics-host";
@@ -59,7 +72,7 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
     private static final Pattern INVISIBLE = Pattern.compile("[\\uFEFF\\u200B]");
     private static final List<String> OUR_OPTIONS =
         List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL, TRACES_URL, TRACES_RATIO,
-            SECOND_SITE);
+            SECOND_SITE, BACKUP_HOST, GATEWAY_PASSWORD_FILE, READER_PASSWORD_FILE, UNSAFE_NO_TUNNEL, UNSAFE_NO_BACKUPS);
 
     /** Path of the file in the folder of a host. */
     public static Path in(final Path folder) {
@@ -111,12 +124,17 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
                 sections.get(section).put(option, value);
             }
         }
-        return new HostFile(file, sections);
+        return new HostFile(file, sections, lines.stream().anyMatch(FormerSettings::isHeader));
     }
 
     /** Whether this host runs a role. */
     public boolean has(final HostRole role) {
         return sections.containsKey(role.toString());
+    }
+
+    /** Names of the roles that this host runs as processes. */
+    public List<String> processNames() {
+        return Arrays.stream(HostRole.values()).filter(role -> role.isProcess() && has(role)).map(HostRole::toString).toList();
     }
 
     /**
@@ -130,7 +148,11 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
         }
         final CommandSpec spec = role.spec();
         final List<String> arguments = new ArrayList<>();
-        values(role).forEach((option, value) -> {
+        final Map<String, String> values = values(role);
+        if (takesPlainTextUnasked()) {
+            values.put(UNSAFE_PLAIN_TEXT, "true");
+        }
+        values.forEach((option, value) -> {
             final OptionSpec known = spec.findOption("--" + option);
             if (known != null) {
                 final boolean isPath = known.auxiliaryTypes()[0] == Path.class;
@@ -141,6 +163,11 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
             }
         });
         return arguments.toArray(String[]::new);
+    }
+
+    /** Whether the gateway takes plain text from anywhere only because an upgrade must not lock out its clients. */
+    public boolean takesPlainTextUnasked() {
+        return isEarlier && value(HostRole.GATEWAY, UNSAFE_PLAIN_TEXT).isEmpty();
     }
 
     /** Value of an option for a role, from the section of the role or from {@code [all]}. */

@@ -1,5 +1,7 @@
 package io.bourse.deploy.config;
 
+import io.bourse.gateway.transport.request.Networks;
+
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -16,6 +18,11 @@ public final class HostNames {
     public static List<String> of(final HostFile host) {
         final Stream<String> gateways = list(host, "gateway-urls").map(url -> URI.create(url).getHost());
         return Stream.of(list(host, "cluster-hosts"), gateways, list(host, "host")).flatMap(names -> names).distinct().toList();
+    }
+
+    /** Whether a name or address means the same machine on every host. It asks no name server. */
+    public static boolean isLoopback(final String host) {
+        return "localhost".equalsIgnoreCase(host) || Networks.isAddress(host) && InetAddress.ofLiteral(host).isLoopbackAddress();
     }
 
     public static Optional<InetAddress> resolve(final String name) {

@@ -18,6 +18,7 @@ public enum KeptItem {
         "the folder that `cluster init` wrote", "secrets/master-key", "secrets/master-key.until-*"),
     CLUSTER_KEY("the cluster key and the passwords of the stores", Backup.RENEWED_IN_DATA_FOLDER, HostRole.MEMBER,
         "the folder that `cluster init` wrote", "secrets/cluster-key", "secrets/*-password"),
+    BACKUP_KEY("the key of the backup store", Backup.NEVER, HostRole.PERSISTENCE, "the folder that `cluster init` wrote"),
     WALLET("the wallet's keys, settings and passphrase, and its recovery phrase", Backup.NEVER, HostRole.WALLET,
         "`wallet-dir` and `passphrase-file`", "wallet", "secrets/wallet-passphrase"),
     NODE_WALLET("the wallet of each Bitcoin node", Backup.NEVER, HostRole.WALLET, "the node, by `backupwallet`");
@@ -49,7 +50,7 @@ public enum KeptItem {
 
     /** The items of a data folder that no backup has. */
     public static List<KeptItem> outsideBackupOf(final DataFolder folder) {
-        return Stream.of(values()).filter(item -> item.backup == Backup.NEVER && Files.exists(folder.wallet())).toList();
+        return Stream.of(values()).filter(item -> item.role == HostRole.WALLET && Files.exists(folder.wallet())).toList();
     }
 
     /** The items of an installation that no backup has. */

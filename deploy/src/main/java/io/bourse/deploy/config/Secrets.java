@@ -33,6 +33,16 @@ public record Secrets(Path folder) {
         return file("postgres-password");
     }
 
+    /** The same in an installation, where the units hide this name from gateways and market-data. */
+    public Path ownerPasswordFile() {
+        return file("postgres-owner-password");
+    }
+
+    /** File with the key of the store of backups. */
+    public Path backupKeyFile() {
+        return file("backup-key");
+    }
+
     /** File with the password of the superuser of the embedded PostgreSQL. Only the launcher uses it. */
     public Path superuserPasswordFile() {
         return file("postgres-superuser-password");

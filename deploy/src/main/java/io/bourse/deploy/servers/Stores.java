@@ -45,9 +45,13 @@ public record Stores(Postgres postgres, String redisUrl, Supplier<String[]> pers
 
     public static Stores of(final HostFile host) throws IOException {
         final HostRole role = host.has(HostRole.PERSISTENCE) ? HostRole.PERSISTENCE : HostRole.GATEWAY;
-        final Postgres postgres = Postgres.of(host.value(role, "postgres-url").orElse(""),
+        return new Stores(postgresOf(host, role), host.value(HostRole.MARKET_DATA, "redis-url").orElse(""),
+            () -> host.arguments(HostRole.PERSISTENCE));
+    }
+
+    /** The login of a role. */
+    public static Postgres postgresOf(final HostFile host, final HostRole role) throws IOException {
+        return Postgres.of(host.value(role, "postgres-url").orElse(""),
             host.value(role, "postgres-user").orElse(PostgresServer.USER), host.file(role, "postgres-password-file"));
-        return new Stores(
-            postgres, host.value(HostRole.MARKET_DATA, "redis-url").orElse(""), () -> host.arguments(HostRole.PERSISTENCE));
     }
 }

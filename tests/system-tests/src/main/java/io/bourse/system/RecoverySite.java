@@ -109,7 +109,8 @@ final class RecoverySite {
             addresses(hosts.subList(0, MEMBER_COUNT)), "--gateways", addresses(gateways), "--consumers", first().address(),
             "--postgres-url", url("bourse"), "--postgres-password-file", passwordFile.toString(), "--redis-url",
             "redis://" + storeAddress, "--cluster-port-base", Integer.toString(8_000 + 1_000 * number), "--heap", "256m",
-            "--data-dir", RecoveryHost.DATA_DIR, "--out", out.toString()));
+            "--data-dir", RecoveryHost.DATA_DIR, "--out", out.toString(),
+            "--unsafe-no-tunnel", "--unsafe-plain-text", "--unsafe-no-backups"));
         words.addAll(options);
         first().require(words.toArray(String[]::new));
         hostsFolder = out;

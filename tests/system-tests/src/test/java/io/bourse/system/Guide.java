@@ -26,7 +26,7 @@ final class Guide {
 
     /** A block of commands with the hosts to run them on, or an action of the test between blocks. */
     private static final Pattern STEP = Pattern.compile("(?s)\n```sh\n# on ([^\n]*)\n(.*?)\n```|<!-- test: ([^>]*) -->");
-    private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.\\d+");
+    private static final Pattern ADDRESS = Pattern.compile("(?:10\\.0\\.0|192\\.0\\.2)\\.(\\d+)");
     private static final List<String> HOSTS = List.of("10.0.0.11", "10.0.0.12", "10.0.0.13");
 
     private final String text;
@@ -60,7 +60,7 @@ final class Guide {
                 continue;
             }
             final List<String> hosts = step.group(1).equals("every host") ? HOSTS
-                : ADDRESS.matcher(step.group(1)).results().map(MatchResult::group).toList();
+                : ADDRESS.matcher(step.group(1)).results().map(address -> "10.0.0." + address.group(1)).toList();
             assertTrue(!hosts.isEmpty(), () -> "which hosts? " + step.group());
             hosts.forEach(host -> script.append("on " + host + " <<'STEP'\n" + step.group(2) + "\nSTEP\n"));
             count++;
@@ -77,8 +77,9 @@ final class Guide {
     static String follow(final Path folder, final Path debianPackage, final String javaOptions, final String steps)
         throws IOException, InterruptedException {
         final Path work = Files.createDirectories(folder.resolve("work"));
-        final Path script = Files.writeString(folder.resolve("guide.sh"), Files.readString(RESOURCES.resolve("three-hosts.sh"))
-            + Files.readString(RESOURCES.resolve("runbooks.sh")) + steps);
+        final String tls = "STORES_TLS=" + (steps.contains("rediss://") ? "on" : "off") + "\n";
+        final Path script = Files.writeString(folder.resolve("guide.sh"), tls
+            + Files.readString(RESOURCES.resolve("three-hosts.sh")) + Files.readString(RESOURCES.resolve("runbooks.sh")) + steps);
         final ServerBinaries binaries = new ServerBinaries();
         final String said = Hosts.runOnHosts(folder.getFileName().toString(), script, Map.of(
             "WORK", work.toString(), "SPANS", folder.resolve("spans.txt").toString(), "PACKAGE", debianPackage.toString(),

@@ -157,7 +157,10 @@ final class GuideClients {
 
     private static void sql(final HttpExchange exchange, final String password) throws IOException {
         final String url = "jdbc:postgresql://" + exchange.getRequestURI().getPath().substring("/sql/".length());
-        try (Connection connection = DriverManager.getConnection(url, "bourse", password);
+        final Map<String, List<String>> headers = exchange.getRequestHeaders();
+        final String user = headers.getOrDefault("User", List.of("postgres")).getFirst();
+        final String secret = headers.getOrDefault("Password", List.of(password)).getFirst();
+        try (Connection connection = DriverManager.getConnection(url, user, secret);
             Statement statement = connection.createStatement()) {
             final StringBuilder text = new StringBuilder();
             if (statement.execute(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))) {

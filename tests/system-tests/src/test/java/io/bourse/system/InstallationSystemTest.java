@@ -104,10 +104,11 @@ final class InstallationSystemTest {
         final Path hosts = Files.createDirectories(TARGET.resolve("installation")).resolve("pods");
         Shell.run("rm", "-rf", hosts.toString());
         final Path password = Files.writeString(TARGET.resolve("installation/password"), "secret");
-        run("chart-hosts", ROOT, Map.of("BOURSE_SKIP_BUILD", "1"), "bash", "./bourse", "cluster", "init",
+        run("chart-hosts", ROOT, Map.of("BOURSE_SKIP_BUILD", "1", "AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "a $ecret"),
+            "bash", "./bourse", "cluster", "init", "--unsafe-no-tunnel", "--backup-store", "s3://backups/bourse",
             "--members", pods("member", 3), "--gateways", pods("gateway", 2), "--consumers", pods("consumer", 2),
             "--postgres-url", "jdbc:postgresql://postgres.example/bourse", "--postgres-password-file", password.toString(),
-            "--redis-url", "rediss://redis.example", "--out", hosts.toString());
+            "--redis-url", "rediss://redis.example", "--redis-password-file", password.toString(), "--out", hosts.toString());
         final String said = runOnHosts("kubernetes", TARGET.resolve("test-classes/kubernetes.sh"), Map.of(
             "WORK", Files.createDirectories(TARGET.resolve("kubernetes")).toString(), "HOSTS", hosts.toString(),
             "CHART", ROOT.resolve("deploy/src/package/chart").toString()));

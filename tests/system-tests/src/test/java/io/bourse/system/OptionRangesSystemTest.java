@@ -65,13 +65,16 @@ final class OptionRangesSystemTest {
             try (Servers servers = new Servers(folder)) {
                 servers.startPostgres();
                 servers.startRedis();
-                final Path password = new Secrets(folder.secrets()).postgresPasswordFile();
+                final Secrets secrets = new Secrets(folder.secrets());
                 final String url = servers.addresses().postgresUrl();
                 host.bourse("cluster", "init", "--members", "127.0.0.1", "--http-port", Integer.toString(host.httpPort()),
                     "--operator-port", "-1", "--cluster-port-base", Integer.toString(host.clusterPortBase()), "--postgres-url",
-                    end == 1 && Processes.onPath("pgbouncer") ? startPgBouncer(host, url, Secrets.read(password)) : url,
-                    "--postgres-password-file", password.toString(), "--redis-url", servers.addresses().redisUrl(),
-                    "--redis-password-file", new Secrets(folder.secrets()).redisPasswordFile().toString(),
+                    end == 1 && Processes.onPath("pgbouncer") ? startPgBouncer(host, url, secrets) : url,
+                    "--postgres-password-file", secrets.postgresPasswordFile().toString(),
+                    "--postgres-gateway-password-file", secrets.gatewayPasswordFile().toString(),
+                    "--postgres-reader-password-file", secrets.readerPasswordFile().toString(),
+                    "--redis-url", servers.addresses().redisUrl(), "--unsafe-no-backups",
+                    "--redis-password-file", secrets.redisPasswordFile().toString(),
                     "--data-dir", host.data().toString(), "--out", host.data().resolve("hosts").toString()).ok();
                 assertServes(host, configure(host.data().resolve("hosts/127.0.0.1/bourse.conf"), end));
             }
@@ -103,9 +106,14 @@ final class OptionRangesSystemTest {
         ROLES.forEach(role -> assertFalse(log(host, role.toString()).contains(" ERROR ["), () -> log(host, role.toString())));
     }
 
-    private static String startPgBouncer(final ExchangeProcess host, final String url, final String password) throws IOException {
+    private static String startPgBouncer(final ExchangeProcess host, final String url, final Secrets secrets) throws IOException {
         final int port = FreePorts.tcp();
-        final Path users = Files.writeString(host.data().resolve("users.txt"), "\"bourse\" \"" + password + "\"\n");
+        final Path users = Files.writeString(host.data().resolve("users.txt"), """
+            "bourse" "%s"
+            "bourse_gateway" "%s"
+            "bourse_reader" "%s"
+            """.formatted(Secrets.read(secrets.postgresPasswordFile()), Secrets.read(secrets.gatewayPasswordFile()),
+            Secrets.read(secrets.readerPasswordFile())));
         final Path settings = Files.writeString(host.data().resolve("pgbouncer.ini"), """
             [databases]
             bourse = host=127.0.0.1 port=%d

@@ -61,7 +61,8 @@ final class PackageSystemTest {
             Files.readString(folder.resolve(NAME).resolve("README.md")));
         assertTrue(Files.exists(folder.resolve(NAME).resolve("docs/operate/install.md")));
         assertEquals(List.of("consumer-priority.conf"), names(folder.resolve(NAME + "/systemd/bourse@persistence.service.d")));
-        assertEquals(List.of("gateway-drain.conf"), names(folder.resolve(NAME + "/systemd/bourse@gateway.service.d")));
+        assertEquals(List.of("gateway-drain.conf", "hidden-secrets.conf"),
+            names(folder.resolve(NAME + "/systemd/bourse@gateway.service.d")));
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("package")) {
             // With this option the JVM fails if it cannot use the startup cache.
             exchange.environment("BOURSE_JAVA_OPTS", "-XX:AOTMode=on");

@@ -21,8 +21,8 @@ import java.util.concurrent.Callable;
 /** Checks a host, before its roles start or while they run. */
 @Command(name = "setup", mixinStandardHelpOptions = true,
     description = "Checks this host and says what to do: options, names, ports and MTU to the members, disk, memory, "
-        + "PostgreSQL, the clock, Redis, certificates, the nodes of the wallet, the master key, backups, "
-        + "the strict controls and the terms of perpetuals. "
+        + "PostgreSQL, the clock, Redis, certificates, the tunnel, database rights, the nodes of the wallet, the master key, "
+        + "backups, the strict controls and the terms of perpetuals. "
         + "It lists what you must keep besides the backups, and changes nothing.",
     footer = "%nThe exit code is 1 if a check fails, and otherwise 0.")
 public final class DoctorCommand implements Callable<Integer> {
@@ -60,6 +60,7 @@ public final class DoctorCommand implements Callable<Integer> {
         machine.checkSharedMemory();
         machine.checkMembers(host, network.hasReachedMember());
         new ServiceChecks(report).run(host);
+        new SafetyChecks(host, report).run();
         if (network.hasReachedMember()) {
             new ControlChecks(() -> ConfigOption.connect(ConfigOption.operator(host)), () -> Stores.of(host), report)
                 .run(Optional.of(HostRole.GATEWAY).filter(host::has).map(role -> host.file(role, "master-key-file")));
