@@ -104,6 +104,10 @@ assert_safe() { # against plain text, a neighbour of the hosts, a stolen passwor
 curl --noproxy '*' --silent --interface 192.0.2.13 --json '{"username":"bob@example.org","password":"a long password"}' \
   http://10.0.0.13:8080/api/v1/session | jq -e '.code == "TLS_REQUIRED"'
 if grep -rF "$(cat postgres-password)" /etc/bourse; then exit 1; fi
+bourse check stores
+bourse export database --out read-only.zip
+if bourse rebuild postgres 2> refusal; then exit 1; fi
+grep 'on a host with persistence' refusal
 STEP
   nsenter --net=/run/netns/10.0.0.13 nft insert rule inet firewall input iifname eth0 tcp dport 9401 accept
   if http --interface br0 --max-time 3 http://10.0.0.13:9401/metrics; then fail 'a neighbour reaches the address in the tunnel'; fi

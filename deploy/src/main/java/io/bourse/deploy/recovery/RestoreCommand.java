@@ -16,6 +16,7 @@ import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.deploy.servers.Stores;
 import io.bourse.node.BackupNode;
 import io.bourse.node.exit.NodeException;
+import io.bourse.persistence.database.Postgres;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -125,15 +126,16 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private void restoreInstallation(final PreparedBackup backup, final HostFile host, final Path member)
         throws IOException, SQLException {
+        final Postgres postgres = only == Part.MEMBERS ? null : Stores.ownerOf(target);
         if (only != Part.POSTGRES) {
             requireNoGateway(host);
             backup.makeMember(member);
             new RemoteMembers(host).send(member);
         }
-        if (only != Part.MEMBERS && backup.isRestoredIn(Stores.of(target).postgres())) {
+        if (only != Part.MEMBERS && backup.isRestoredIn(postgres)) {
             progress.step("PostgreSQL has this backup already");
         } else if (only != Part.MEMBERS) {
-            backup.restoreDatabase(Stores.of(target).postgres(), progress);
+            backup.restoreDatabase(postgres, progress);
         }
         if (only != Part.POSTGRES) {
             new RemoteMembers(host).restore();

@@ -49,6 +49,16 @@ public record Stores(Postgres postgres, String redisUrl, Supplier<String[]> pers
             () -> host.arguments(HostRole.PERSISTENCE));
     }
 
+    /** The login for a command that changes PostgreSQL. Throws {@link StartupException} on a host that may only read. */
+    public static Postgres ownerOf(final TargetOption target) {
+        final Postgres postgres = of(target).postgres();
+        if (target.host().filter(host -> !host.has(HostRole.PERSISTENCE)).isPresent()
+            && postgres.user().endsWith(PostgresServer.GATEWAY_SUFFIX)) {
+            throw new StartupException("this host may only read PostgreSQL: run the command on a host with persistence");
+        }
+        return postgres;
+    }
+
     /** The login of a role. */
     public static Postgres postgresOf(final HostFile host, final HostRole role) throws IOException {
         return Postgres.of(host.value(role, "postgres-url").orElse(""),

@@ -55,7 +55,7 @@ public final class ArchiveCommand implements Callable<Integer> {
                 // A wrong number of days must not be found only after months have been archived.
                 Retention.requireDays(keptDays);
             }
-            final Postgres postgres = Stores.of(target).postgres();
+            final Postgres postgres = Stores.ownerOf(target);
             if (keptMonths != null) {
                 progress.say(Retention.apply(postgres, keptMonths, archive, progress::step) + " months archived");
             }

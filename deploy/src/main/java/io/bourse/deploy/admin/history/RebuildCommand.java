@@ -65,6 +65,9 @@ public final class RebuildCommand implements Callable<Integer> {
         if (isFromState && (store != Store.POSTGRES || export != null)) {
             throw new StartupException("--from-state is for postgres, without --from");
         }
+        if (store != Store.REDIS) {
+            Stores.ownerOf(target);
+        }
         return switch (store) {
             case POSTGRES -> isFromState ? fromState(stores, progress) : postgres(stores, export, false, progress);
             case REDIS -> redis(stores, progress);

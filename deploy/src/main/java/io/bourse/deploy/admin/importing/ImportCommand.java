@@ -72,7 +72,7 @@ public final class ImportCommand implements Callable<Integer> {
     public Integer call() {
         requireFittingOptions();
         final String verb = isUndo ? "undone" : "imported";
-        final Postgres postgres = Stores.of(target).postgres();
+        final Postgres postgres = kind == Kind.BARS ? Stores.ownerOf(target) : Stores.of(target).postgres();
         try {
             System.out.println(file == null
                 ? String.format(Locale.ROOT, "%,d imported bars removed", PastBars.removeAll(postgres, symbol)) : run(postgres));
