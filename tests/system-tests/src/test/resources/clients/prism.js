@@ -176,6 +176,7 @@ const tests = {
       (await api['GET /api/v1/markets']()).find((each) => each.symbol === market);
     await api['POST /api/v1/admin/markets/{symbol}/state']({ symbol, state }, operator);
     await api['POST /api/v1/admin/markets/{symbol}/fees']({ symbol, fee_tier: 0, maker_fee_ppm, taker_fee_ppm }, operator);
+    await api['POST /api/v1/admin/markets/{symbol}/fees-in-quote']({ symbol }, operator);
     await api['POST /api/v1/admin/markets/{symbol}/rules']({ symbol, taker_fee_ppm }, operator);
     await api['POST /api/v1/admin/markets/{symbol}/reference-price']({ symbol: 'ETH_USDT', price: '3300' }, operator);
     assert.equal((await api['GET /api/v1/admin/totals']({ asset: 'USDC' }, operator)).is_balanced, true);

@@ -58,6 +58,13 @@ class Assets {
             .forEach(rows::remove);
     }
 
+    static void moveFees(final Command.MoveFeesToQuote it, final Funds funds) {
+        funds.result().count = funds.hasUnsafeFeesInBase(it.instrumentId()) ? 1 : 0;
+        if (!it.isTrial()) {
+            funds.moveFeesToQuote(it.instrumentId());
+        }
+    }
+
     void setLimit(final Command.SetLimit it) {
         final Limit was = limit(owners.symbol(it.assetId()));
         Refused.require(Stream.of(it.perDay(), it.approvalAbove(), it.depositApprovalAbove())

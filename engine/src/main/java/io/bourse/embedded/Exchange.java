@@ -14,6 +14,7 @@ import io.bourse.engine.Order;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderStatus;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.book.Side;
 
 import java.io.BufferedOutputStream;
@@ -194,6 +195,7 @@ public final class Exchange {
     }
 
     private void onRestored() {
+        engine.raiseRuleLevel(RuleLevel.newest());
         header.inSequence = engine.lastInSequence(GATEWAY_ID);
         for (int id = 1; id <= engine.assetCount(); id++) {
             assets.put(engine.asset(id).symbol(), engine.asset(id));

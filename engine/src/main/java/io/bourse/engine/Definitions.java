@@ -71,6 +71,7 @@ class Definitions {
             return RejectReason.OVERFLOW;
         }
         instrument.isUnused = true;
+        instrument.hasFeesInQuote = clearing == instruments.spot && needsFeesInQuote(definition, base);
         instruments.add(instrument);
         instrument.referenceWindow(definition.referenceWindowMs);
         result.subjectId = instrument.instrumentId;
@@ -108,6 +109,10 @@ class Definitions {
         result.subjectId = instrumentId;
         listener.onInstrumentRemoved(instrument);
         return null;
+    }
+
+    boolean needsFeesInQuote(final InstrumentDefinition definition, final Asset base) {
+        return !definition.hasUnsafeFeesInBase && Fees.isCoarse(base, definition.lotBaseUnits);
     }
 
     /** Whether the taker's fee pays for the maker's rebate. */

@@ -5,6 +5,7 @@ import io.bourse.engine.collection.Hashing;
 import static io.bourse.engine.RuleLevel.V0_10;
 import static io.bourse.engine.RuleLevel.V0_11;
 import static io.bourse.engine.RuleLevel.V0_12;
+import static io.bourse.engine.RuleLevel.V0_13;
 import static io.bourse.engine.RuleLevel.V0_9;
 
 /**
@@ -235,6 +236,11 @@ final class EarlierRules {
             @Override
             boolean isFunded(final InstrumentDefinition definition) {
                 return !rules.since(V0_9) || super.isFunded(definition);
+            }
+
+            @Override
+            boolean needsFeesInQuote(final InstrumentDefinition definition, final Asset base) {
+                return rules.since(V0_13) && super.needsFeesInQuote(definition, base);
             }
         };
     }

@@ -10,8 +10,31 @@ final class Fees {
     static final int RATE_MAX_PPM = 1_000_000;
     /** Minimum maker rate: the maximum rebate. */
     static final int MAKER_RATE_MIN_PPM = -100_000;
+    private static final int FINE_DECIMALS_MIN = 4;
+    private static final long FINE_LOT_UNITS_MIN = 1_000;
 
     private Fees() {
+    }
+
+    /** Whether one minor unit of the base asset, to which a fee would be rounded up, may be worth much or be much of an order. */
+    static boolean isCoarse(final Asset base, final long lotBaseUnits) {
+        return base.decimals < FINE_DECIMALS_MIN || lotBaseUnits < FINE_LOT_UNITS_MIN;
+    }
+
+    /** The rate at which a buy locks its fee. It may become a maker or a taker. */
+    private static int lockedRatePpm(final Account account, final Instrument instrument) {
+        return Math.max(instrument.makerFeesPpm[account.feeTier], instrument.takerFeesPpm[account.feeTier]);
+    }
+
+    /** The highest fee of what a buy has still reserved. */
+    static long ofReservation(final Order buy) {
+        return fee(buy.locked, lockedRatePpm(buy.account, buy.instrument), 0);
+    }
+
+    /** The largest amount that a balance covers together with its fee. */
+    static long spendable(final Account account, final Instrument instrument, final long balance) {
+        final long grossPpm = RATE_MAX_PPM + lockedRatePpm(account, instrument);
+        return balance / grossPpm * RATE_MAX_PPM + balance % grossPpm * RATE_MAX_PPM / grossPpm;
     }
 
     static boolean isMakerRate(final int ppm) {
@@ -65,18 +88,28 @@ final class Fees {
         final int ratePpm = maker.instrument.makerFeesPpm[maker.account.feeTier];
         final boolean inQuote = ratePpm < 0
             ? takerAsset.assetId == maker.instrument.quoteAssetId : paysInQuote(maker, quote, ratePpm);
-        return Math.max(charge(maker, inQuote, inQuote ? quote : base, ratePpm), -rebateMax);
+        return Math.max(payable(maker, charge(maker, inQuote, inQuote ? quote : base, ratePpm)), -rebateMax);
     }
 
     static long taker(final Order taker, final long base, final long quote) {
         final int ratePpm = taker.instrument.takerFeesPpm[taker.account.feeTier];
         final boolean inQuote = paysInQuote(taker, quote, ratePpm);
-        return charge(taker, inQuote, inQuote ? quote : base, ratePpm);
+        return payable(taker, charge(taker, inQuote, inQuote ? quote : base, ratePpm));
     }
 
-    /** Nothing is locked for fees, so a buyer can pay in the quote asset only from its available balance. */
+    /** A buy may have locked too little if its rate has risen since. What its balance does not cover then is waived. */
+    private static long payable(final Order order, final long fee) {
+        return locksFee(order.instrument, order.side)
+            ? Math.min(fee, order.lockedFee + order.account.available(order.instrument.quoteAssetId)) : fee;
+    }
+
+    static boolean locksFee(final Instrument instrument, final Side side) {
+        return instrument.hasFeesInQuote && side == Side.BUY;
+    }
+
+    /** A buyer who has locked nothing for fees can pay in the quote asset only from its available balance. */
     private static boolean paysInQuote(final Order order, final long quote, final int ratePpm) {
-        return order.side == Side.SELL || order.account.paysFeesInQuote &&
+        return order.side == Side.SELL || order.instrument.hasFeesInQuote || order.account.paysFeesInQuote &&
             fee(quote, ratePpm, order.prepaidOtherFeePpm) <= order.account.available(order.instrument.quoteAssetId);
     }
 

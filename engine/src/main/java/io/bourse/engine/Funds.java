@@ -47,6 +47,20 @@ public final class Funds {
         return definitions.removeAsset(assetId, cycle.result);
     }
 
+    /** Whether a spot market lets buyers pay fees in a base asset that is too coarse for that, as those of earlier rules do. */
+    public boolean hasUnsafeFeesInBase(final int instrumentId) {
+        final Instrument it = instruments.get(instrumentId);
+        return it != null && it.clearing == instruments.spot && !it.hasFeesInQuote &&
+            Fees.isCoarse(ledger.asset(it.baseAssetId), it.lotBaseUnits);
+    }
+
+    /** Lets the buyers of such a market pay in the quote asset from now on. It changes no other market. */
+    public void moveFeesToQuote(final int instrumentId) {
+        if (hasUnsafeFeesInBase(instrumentId)) {
+            instruments.get(instrumentId).hasFeesInQuote = true;
+        }
+    }
+
     /** Opens an account. */
     public RejectReason createAccount(final long externalIdHigh, final long externalIdLow, final long masterAccountId) {
         return accountCommands.create(externalIdHigh, externalIdLow, masterAccountId, cycle.result);

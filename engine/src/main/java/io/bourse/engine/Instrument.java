@@ -43,6 +43,8 @@ public final class Instrument {
     long indicationNs;
     /** It has never accepted an order. It is false if its snapshot did not say. */
     boolean isUnused;
+    /** Its buyers pay their fees in the quote asset and lock them, see {@link Fees#isCoarse}. */
+    boolean hasFeesInQuote;
     InstrumentState state;
     Clearing clearing;
     OrderBook book;

@@ -23,6 +23,8 @@ public final class InstrumentDefinition {
     public long referencePriceTicks;
     /** Time over which the reference price is averaged, at most an hour; 0: it is the last trade price. */
     public int referenceWindowMs;
+    /** Lets buyers pay their fees in the base asset even where rounding them up can take much of what they buy. */
+    public boolean hasUnsafeFeesInBase;
     /** {@link InstrumentState} code. */
     public int initialState;
 }

@@ -95,6 +95,9 @@ final class MarketRecords implements StatePart {
         visitor.field("referenceSumRemainder", instrument.reference.sumRemainder);
         visitor.field("isUnused", instrument.isUnused ? 1 : 0);
         visitor.field("tradeCount", instrument.tradeCount);
+        if (instrument.hasFeesInQuote) {
+            visitor.field("hasFeesInQuote", 1);
+        }
     }
 
     private void readInstrument(final RecordReader in) {
@@ -136,6 +139,8 @@ final class MarketRecords implements StatePart {
         readStepsAndProtection(instrument, in);
         instrument.isUnused = in.next() != 0;
         instrument.tradeCount = in.next();
+        instrument.hasFeesInQuote = in.remainingFields() > 0;
+        require(!instrument.hasFeesInQuote || in.next() == 1, "the fee asset of instrumentId=", instrumentId, " is not possible");
     }
 
     private void readStepsAndProtection(final Instrument instrument, final RecordReader in) {

@@ -23,6 +23,8 @@ public final class Order extends Keyed {
     long preventedLots;
     /** Remaining reservation, see {@link Clearing}. */
     long locked;
+    /** What a buy has locked for its fees besides, see {@link Instrument#hasFeesInQuote}. */
+    long lockedFee;
     long timestampNs;
     /** Time of its last report; 0 if that is not known. */
     long updatedNs;

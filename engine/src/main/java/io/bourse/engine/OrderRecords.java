@@ -100,8 +100,10 @@ final class OrderRecords implements StatePart {
         }
         final boolean hasFlags = in.remainingFields() > 0;
         order.details.flags = hasFlags ? in.nextInt() : 0;
-        if (hasFlags && order.details.flags == 0) {
-            throw new IllegalStateException("an order record has empty flags");
+        final boolean hasLockedFee = in.remainingFields() > 0;
+        order.lockedFee = hasLockedFee ? in.next() : 0;
+        if (hasLockedFee ? order.lockedFee <= 0 : hasFlags && order.details.flags == 0) {
+            throw new IllegalStateException("an order record ends with an empty field");
         }
         require(order.orderId > 0 && order.orderId <= matcher.lastOrderId && orders.get(order.orderId) == null &&
             order.account != null && order.instrument != null && order.location != null && order.side != null &&

@@ -62,8 +62,11 @@ final class OrderWriter {
         for (int slot = 0; slot < Labels.SLOTS; slot++) {
             visitor.field("label", order.details.labels.get(slot));
         }
-        if (order.flags() != 0) {
+        if (order.flags() != 0 || order.lockedFee != 0) {
             visitor.field("flags", order.flags());
+        }
+        if (order.lockedFee != 0) {
+            visitor.field("lockedFee", order.lockedFee);
         }
     }
 }

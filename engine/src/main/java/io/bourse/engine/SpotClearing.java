@@ -12,7 +12,8 @@ class SpotClearing implements Clearing {
 
     @Override
     public long available(final Account account, final Instrument instrument, final Side side) {
-        return account.available(reservedAssetId(instrument, side));
+        final long balance = account.available(reservedAssetId(instrument, side));
+        return Fees.locksFee(instrument, side) ? Fees.spendable(account, instrument, balance) : balance;
     }
 
     /** The largest price and quantity of an instrument are such that the products fit. */
@@ -24,14 +25,35 @@ class SpotClearing implements Clearing {
 
     @Override
     public void reserve(final Order order, final long amount) {
-        ledger.lock(order.account, reservedAssetId(order.instrument, order.side), amount, BalanceCause.ORDER_LOCKED,
-            order.orderId, order.instrument.instrumentId);
+        ledger.lock(order.account, reservedAssetId(order.instrument, order.side), amount + lockFee(order, amount),
+            BalanceCause.ORDER_LOCKED, order.orderId, order.instrument.instrumentId);
     }
 
     @Override
     public void release(final Order order, final long amount) {
-        ledger.release(order.account, reservedAssetId(order.instrument, order.side), amount, BalanceCause.ORDER_RELEASED,
-            order.orderId, order.instrument.instrumentId);
+        ledger.release(order.account, reservedAssetId(order.instrument, order.side), amount + unlockFee(order, 0),
+            BalanceCause.ORDER_RELEASED, order.orderId, order.instrument.instrumentId);
+    }
+
+    /** Returns what a buy locks for its fee beside an amount, as far as its balance allows. */
+    private static long lockFee(final Order order, final long amount) {
+        if (!Fees.locksFee(order.instrument, order.side)) {
+            return 0;
+        }
+        final long spare = order.account.available(order.instrument.quoteAssetId) - amount;
+        final long more = Math.max(0, Math.min(Fees.ofReservation(order) - order.lockedFee, spare));
+        order.lockedFee += more;
+        return more;
+    }
+
+    /** Returns the part of the locked fee that pays a fee now, or that the rest of the reservation no longer needs. */
+    private static long unlockFee(final Order order, final long fee) {
+        if (order.lockedFee == 0) {
+            return 0;
+        }
+        final long less = Math.clamp(Math.max(fee, order.lockedFee - Fees.ofReservation(order)), 0, order.lockedFee);
+        order.lockedFee -= less;
+        return less;
     }
 
     @Override
@@ -55,10 +77,11 @@ class SpotClearing implements Clearing {
     }
 
     private void settle(
-        final Trade trade, final Order buy, final Order sell, final long reserved, final long buyFee, final long sellFee) {
+        final Trade trade, final Order buy, final Order sell, final long used, final long buyFee, final long sellFee) {
         final Instrument instrument = buy.instrument;
         final long quote = trade.quoteAmount;
         final long base = trade.lots * instrument.lotBaseUnits;
+        final long reserved = used + unlockFee(buy, buyFee);
         post(buy, instrument.quoteAssetId, reserved - quote, -reserved, buyFee);
         post(buy, instrument.baseAssetId, base, 0, buyFee);
         post(sell, instrument.baseAssetId, 0, -base, sellFee);

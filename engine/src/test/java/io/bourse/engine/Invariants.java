@@ -156,7 +156,7 @@ final class Invariants {
             for (Order order = engine.nextOpenOrder(id, 0, 0); order != null;
                 order = engine.nextOpenOrder(id, 0, order.orderId)) {
                 reserved.merge(id + "/" + (order.side == Side.BUY ? order.instrument.quoteAssetId : order.instrument.baseAssetId),
-                    order.locked, Long::sum);
+                    order.locked + order.lockedFee, Long::sum);
                 accounts.add(id);
             }
         }

@@ -262,6 +262,7 @@ final class ScenarioDriver {
         definition.priceBandMode = integer("band-mode", 0);
         definition.referencePriceTicks = number("reference", 0);
         definition.referenceWindowMs = integer("window", 0);
+        definition.hasUnsafeFeesInBase = !flag("safe-fees");
         definition.initialState = code(option("state") == null ? "TRADING" : option("state"),
             InstrumentState.values(), InstrumentState::code);
         engine.markets().defineInstrument(header(option("as")), definition);

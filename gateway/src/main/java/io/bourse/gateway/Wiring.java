@@ -309,7 +309,7 @@ public final class Wiring {
             new OrdersResource(cluster, catalogue, history, readYourWrites, clients).routes(),
             new StatementResource(catalogue, history, overview, readYourWrites).routes(),
             new AssetResource(cluster, catalogue, registry).routes(),
-            new AdminResource(cluster, catalogue, consents).routes(),
+            new AdminResource(cluster, catalogue, registry, consents).routes(),
             new FuturesResource(catalogue, futures, history, readYourWrites, users).routes(),
             new PerpetualAdminResource(cluster, catalogue, futures, users, overview, consents).routes(),
             index.routes(),

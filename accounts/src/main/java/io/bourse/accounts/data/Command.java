@@ -158,6 +158,15 @@ public sealed interface Command extends Message {
     record DefineAsset(long symbol0, long symbol1, int decimals, long transferStep) implements Returning<Result.Created> {
     }
 
+    /**
+     * Lets the buyers of a market of earlier rules pay their fees in the quote asset, if its base asset is too coarse for fees.
+     * The count of its result is 1 for such a market.
+     *
+     * @param isTrial whether it only gives that result
+     */
+    record MoveFeesToQuote(int instrumentId, boolean isTrial) implements Command {
+    }
+
     /** Removes an asset that was never used, with its limits. */
     record RemoveAsset(int assetId) implements Command {
     }

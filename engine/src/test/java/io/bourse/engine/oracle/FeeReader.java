@@ -35,8 +35,11 @@ final class FeeReader {
                 case ACCOUNT_CHANGED -> tiers.put(log.at(i), log.at(i + 3));
                 case ACCEPTED -> orders.computeIfAbsent(log.at(i), id -> new Known()).account = log.at(i + 1);
                 case TRADE -> {
-                    pay(log, i, 0, state.instrument(log.at(i)));
-                    pay(log, i, 1, state.instrument(log.at(i)));
+                    for (int role = 0; role < 2; role++) {
+                        if (!state.ordersWithWaivedFees.contains(log.at(i + 2 + role))) {
+                            pay(log, i, role, state.instrument(log.at(i)));
+                        }
+                    }
                     if (state.hasRulesOf9() && -log.at(i + 7) > log.at(i + 8)) {
                         throw new AssertionError("trade " + log.at(i + 1) + " pays out more than it takes in");
                     }

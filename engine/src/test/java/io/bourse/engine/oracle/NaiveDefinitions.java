@@ -121,6 +121,7 @@ final class NaiveDefinitions {
         }
         symbols.add(it);
         final NaiveInstrument instrument = create(it);
+        instrument.feesInQuote = state.rules >= 13 && (assets.get((int) it[9] - 1)[2] <= 3 || it[3] <= 999);
         state.instruments.add(instrument);
         if (state.hasRulesOf9()) {
             state.unusedInstruments.add((long) instrument.id);

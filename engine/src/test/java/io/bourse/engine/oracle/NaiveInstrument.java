@@ -39,6 +39,7 @@ final class NaiveInstrument {
     /** Triggered stops that are not activated yet, in order. */
     final List<NaiveOrder> waiting = new ArrayList<>();
     final NaiveReference average;
+    boolean feesInQuote;
     long priceStep = 1;
     long quantityStep = 1;
     long interruptionMs;

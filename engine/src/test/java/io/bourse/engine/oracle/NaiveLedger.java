@@ -36,16 +36,44 @@ final class NaiveLedger {
         return order.isBuy() ? instrument.quote : instrument.base;
     }
 
+    /** Returns the most that an order can add to its reservation. A buy may need its fee besides. */
+    BigInteger spendable(final NaiveOrder order) {
+        return state.account(order.accountId).available[assetOf(order)].multiply(MILLION).divide(MILLION.add(lockedPpm(order)));
+    }
+
+    private boolean locksFee(final NaiveOrder order) {
+        return order.isBuy() && state.instrument(order.instrumentId).feesInQuote;
+    }
+
+    private BigInteger lockedPpm(final NaiveOrder order) {
+        final NaiveInstrument instrument = state.instrument(order.instrumentId);
+        final int tier = state.account(order.accountId).tier;
+        return BigInteger.valueOf(locksFee(order) ? Math.max(instrument.makerPpm[tier], instrument.takerPpm[tier]) : 0);
+    }
+
     void lock(final NaiveOrder order, final BigInteger amount) {
+        final NaiveAccount account = state.account(order.accountId);
         order.locked = order.locked.add(amount);
-        change(state.account(order.accountId), assetOf(order), amount.negate(), amount, BalanceCause.ORDER_LOCKED, order.id,
+        final BigInteger fee = roundUp(order.locked.multiply(lockedPpm(order))).subtract(order.lockedFee)
+            .min(account.available[assetOf(order)].subtract(amount)).max(BigInteger.ZERO);
+        order.lockedFee = order.lockedFee.add(fee);
+        change(account, assetOf(order), amount.add(fee).negate(), amount.add(fee), BalanceCause.ORDER_LOCKED, order.id,
             order.instrumentId);
     }
 
     void release(final NaiveOrder order, final BigInteger amount) {
         order.locked = order.locked.subtract(amount);
-        change(state.account(order.accountId), assetOf(order), amount, amount.negate(), BalanceCause.ORDER_RELEASED,
+        final BigInteger freed = amount.add(freeFee(order, BigInteger.ZERO));
+        change(state.account(order.accountId), assetOf(order), freed, freed.negate(), BalanceCause.ORDER_RELEASED,
             order.id, order.instrumentId);
+    }
+
+    /** Takes a fee from what an order has locked for fees, and keeps only what its reservation needs. Returns the decrease. */
+    BigInteger freeFee(final NaiveOrder order, final BigInteger fee) {
+        final BigInteger before = order.lockedFee;
+        order.lockedFee = before.subtract(fee.max(BigInteger.ZERO)).max(BigInteger.ZERO)
+            .min(roundUp(order.locked.multiply(lockedPpm(order))));
+        return before.subtract(order.lockedFee);
     }
 
     /** Returns the funds to reserve for {@code lots} of a limit order or a sell order. */
@@ -66,12 +94,17 @@ final class NaiveLedger {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         final NaiveAccount account = state.account(order.accountId);
         final BigInteger rate = BigInteger.valueOf(ppm);
-        final boolean inQuote = ppm < 0 ? ofTaker.asset == instrument.quote : !order.isBuy() || account.feesInQuote &&
+        final boolean inQuote = ppm < 0 ? ofTaker.asset == instrument.quote : !order.isBuy() || locksFee(order) ||
+            account.feesInQuote &&
             more(order.owedPpm[1], quote.multiply(rate)).compareTo(account.available[instrument.quote]) <= 0;
         final int asset = inQuote ? instrument.quote : instrument.base;
         final int index = inQuote ? 1 : 0;
         final BigInteger owed = (inQuote ? quote : base).multiply(rate);
-        final BigInteger fee = more(order.owedPpm[index], owed);
+        final BigInteger due = more(order.owedPpm[index], owed);
+        final BigInteger fee = locksFee(order) ? due.min(order.lockedFee.add(account.available[asset])) : due;
+        if (fee.compareTo(due) < 0) {
+            state.ordersWithWaivedFees.add(order.id);
+        }
         order.owedPpm[index] = order.owedPpm[index].add(owed);
         final BigInteger savings = state.hasRulesOf9() ? BigInteger.ZERO : state.fees().available[asset];
         return new Fee(asset, ppm < 0 ? fee.max(savings.add(ofTaker.amount).negate()) : fee);

@@ -145,7 +145,7 @@ final class NaiveMatching {
                 reprice(order, price);
             }
         } else if (order.isBuy()) {
-            final BigInteger most = order.locked.add(state.account(order.accountId).available[instrument.quote]);
+            final BigInteger most = order.locked.add(ledger.spendable(order));
             final BigInteger wanted = instrument.quoteOf(validator.marketEnd(order), order.remaining).min(most);
             if (wanted.compareTo(order.locked) > 0) {
                 ledger.lock(order, wanted.subtract(order.locked));
@@ -188,7 +188,7 @@ final class NaiveMatching {
         }
         final NaiveOrder first = order.other() != null && order.other().locked.signum() > 0 ? order.other() : null;
         final long wanted = first == null ? order.remaining : Math.min(order.remaining, first.remaining);
-        final BigInteger money = state.account(order.accountId).available[ledger.assetOf(order)];
+        final BigInteger money = ledger.spendable(order);
         final long price = order.hasLimit() ? order.price : Math.max(1, order.stop);
         // Reduce the quantity until the funds cover it.
         final long lots = mostLots(wanted, count ->
@@ -346,8 +346,9 @@ final class NaiveMatching {
         final NaiveOrder seller = taker.isBuy() ? maker : taker;
         final NaiveLedger.Fee buyFee = taker.isBuy() ? takerFee : makerFee;
         final NaiveLedger.Fee sellFee = taker.isBuy() ? makerFee : takerFee;
-        final BigInteger reserved = buyer.hasLimit() ? instrument.quoteOf(buyer.price, lots) : quote;
-        buyer.locked = buyer.locked.subtract(reserved);
+        final BigInteger used = buyer.hasLimit() ? instrument.quoteOf(buyer.price, lots) : quote;
+        buyer.locked = buyer.locked.subtract(used);
+        final BigInteger reserved = used.add(ledger.freeFee(buyer, buyFee.amount()));
         seller.locked = seller.locked.subtract(base);
         pay(buyer, instrument.quote, reserved.subtract(quote).subtract(buyFee.in(instrument.quote)), reserved.negate(), tradeId);
         pay(buyer, instrument.base, base.subtract(buyFee.in(instrument.base)), BigInteger.ZERO, tradeId);

@@ -57,6 +57,7 @@ final class NaiveOrder {
     boolean onDisconnect;
     long enteredNs;
     BigInteger locked = BigInteger.ZERO;
+    BigInteger lockedFee = BigInteger.ZERO;
     Location location = Location.MATCHING;
     boolean triggered;
     boolean activated;

@@ -301,7 +301,7 @@ final class NaiveOrderCommands {
             reason = RejectReason.LIMIT_REACHED;
         } else if (moved && order.type == NaiveOrder.LIMIT_MAKER && validator.wouldCross(order)) {
             reason = RejectReason.POST_ONLY_WOULD_CROSS;
-        } else if (difference.compareTo(account.available[ledger.assetOf(order)]) > 0) {
+        } else if (difference.compareTo(ledger.spendable(order)) > 0) {
             reason = RejectReason.INSUFFICIENT_BALANCE;
         }
         order.price = oldPrice;

@@ -4,6 +4,7 @@ import io.bourse.engine.EngineLimits;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,7 @@ final class NaiveState {
     final List<NaiveOrder> open = new ArrayList<>();
     /** Account and session. */
     final List<long[]> blockedSessions = new ArrayList<>();
+    final Set<Long> ordersWithWaivedFees = new HashSet<>();
     /** In the order in which they were opened. */
     final List<NaiveSession> sessions = new ArrayList<>();
     /** In the order in which they were created. */

@@ -304,7 +304,7 @@ final class NaiveValidator {
     }
 
     private BigInteger money(final NaiveOrder order, final NaiveOrder original) {
-        final BigInteger available = state.account(order.accountId).available[ledger.assetOf(order)];
+        final BigInteger available = ledger.spendable(order);
         return original == null ? available : available.add(original.locked);
     }
 

@@ -111,7 +111,7 @@ final class StateCheck {
         for (final NaiveOrder order : oracle.state.open) {
             final NaiveInstrument instrument = oracle.state.instrument(order.instrumentId);
             if (order.accountId == account.id && (order.isBuy() ? instrument.quote : instrument.base) == asset) {
-                sum = sum.add(order.locked);
+                sum = sum.add(order.locked).add(order.lockedFee);
             }
         }
         for (final NaiveTransfers.Pending withdrawal : oracle.transfers.pending) {

@@ -79,7 +79,7 @@ final class MoveSystemTest {
         anybody = RestClient.anonymous(exchange.url());
         final RestClient operator = exchange.operator();
         operator.post("/api/v1/admin/assets", Map.of("symbol", "EUR", "chain_decimals", 2)).ok();
-        operator.post("/api/v1/admin/assets", Map.of("symbol", "PEPE", "decimals", 2)).ok();
+        operator.post("/api/v1/admin/assets", Map.of("symbol", "PEPE", "decimals", 4)).ok();
         operator.post("/api/v1/admin/markets", Map.of("symbol", "PEPE_EUR", "base", "PEPE", "quote", "EUR", "tick_size",
             "0.00000001", "step_size", "1000", "maker_fee_ppm", 1000, "taker_fee_ppm", 2000)).ok();
     }

@@ -20,7 +20,7 @@ final class RuleLevelsTest {
 
     /** They define, store, raise or report the level. */
     private static final String KEEPERS = """
-        engine/RuleLevel engine/Rules engine/Engine engine/HeaderRecord
+        engine/RuleLevel engine/Rules engine/Engine engine/HeaderRecord embedded/Exchange
         service/ApplicationVersion service/EventFrames service/ReplyPublisher""";
     private static final String EARLIER = """
         engine/EarlierRules engine/EarlierRecords engine/EarlierFormat derivatives/EarlierRules derivatives/EarlierMarket

@@ -1,5 +1,6 @@
 package io.bourse.gateway.api.admin;
 
+import io.bourse.accounts.data.Command;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.InstrumentRule;
@@ -10,6 +11,7 @@ import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.listings.ListingFields;
 import io.bourse.gateway.business.listings.MarketBounds;
 import io.bourse.gateway.business.listings.SpotListing;
+import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.OrderForm;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -45,9 +47,12 @@ public final class AdminResource {
 
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
+    private final Registry registry;
     private final Consents consents;
 
-    public AdminResource(final ClusterRequests cluster, final Catalogue catalogue, final Consents consents) {
+    public AdminResource(
+        final ClusterRequests cluster, final Catalogue catalogue, final Registry registry, final Consents consents) {
+        this.registry = registry;
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.consents = consents;
@@ -76,6 +81,8 @@ public final class AdminResource {
                 Field.decimal("price")),
             Route.post("/api/v1/admin/markets/{symbol}/fees", OPERATE, one(Fees.class, this::setFees), Field.integer("fee_tier"),
                 Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm")),
+            Route.post("/api/v1/admin/markets/{symbol}/fees-in-quote", OPERATE, one(Changed.class, this::moveFeesToQuote))
+                .optionalBody(),
             Route.get("/api/v1/admin/totals", INSPECT, one(Totals.class, this::totals), Field.text("asset")),
             Route.get("/api/v1/admin/state", OPERATE, one(EngineState.class, this::state)));
     }
@@ -189,6 +196,12 @@ public final class AdminResource {
         consents.changeRules(call, instrument, makerFeePpm, takerFeePpm);
         awaitOk(cluster.operator().setFeeRates(instrument.instrumentId(), feeTier, makerFeePpm, takerFeePpm));
         return new Fees("Set Fees", instrument.symbol(), feeTier, makerFeePpm, takerFeePpm);
+    }
+
+    private Changed moveFeesToQuote(final HttpCall call) {
+        final Instrument instrument = catalogue.instrument(call.parameters().required("symbol"));
+        final boolean isMoved = registry.execute(new Command.MoveFeesToQuote(instrument.instrumentId(), false)).count() > 0;
+        return new Changed(isMoved ? "Moved Fees" : "Changed Nothing", instrument.symbol(), instrument.instrumentId());
     }
 
     private Totals totals(final HttpCall call) {
