@@ -425,7 +425,7 @@
     <field name="sessionId" id="13" type="int64" sinceVersion="1" description="The client's session, opaque; 0 for none"/>
     <field name="trailingDeltaBasisPoints" id="14" type="int32" sinceVersion="1"/>
     <field name="selfTradePrevention" id="15" type="SelfTradePrevention" sinceVersion="1"/>
-    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends"/>
+    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends; 2: it has no session, and may be a retry"/>
     <field name="minimumLots" id="17" type="int64" sinceVersion="2" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="18" type="int32" sinceVersion="2" description="Price levels behind the best price of a peg; else 0"/>
     <field name="pricing" id="19" type="Pricing" sinceVersion="2"/>
@@ -457,7 +457,7 @@
     <field name="sessionId" id="13" type="int64" sinceVersion="1" description="The client's session, opaque; 0 for none"/>
     <field name="trailingDeltaBasisPoints" id="14" type="int32" sinceVersion="1"/>
     <field name="selfTradePrevention" id="15" type="SelfTradePrevention" sinceVersion="1"/>
-    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends"/>
+    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends; 2: it has no session, and may be a retry"/>
     <field name="mode" id="17" type="uint8" sinceVersion="1" description="Bit set. 1: cancel even if the new order is rejected; 2: subtract the executed quantity of the original; 4: only if the original has not traded"/>
     <field name="minimumLots" id="18" type="int64" sinceVersion="2" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="19" type="int32" sinceVersion="2" description="Price levels behind the best price of a peg; else 0"/>

@@ -30,6 +30,15 @@ final class EarlierMessages {
         return rules.since(RuleLevel.V0_10);
     }
 
+    static boolean hasRetries(final Rules rules) {
+        return rules.since(RuleLevel.V0_13);
+    }
+
+    /** Whether a change of a perpetual's terms can name those that it replaces. */
+    static boolean hasFormerTerms(final Rules rules) {
+        return rules.since(RuleLevel.V0_13);
+    }
+
     static RuleLevel firstLevel(final int templateId) {
         return switch (templateId) {
             case ConsumerProgressDecoder.TEMPLATE_ID, StorageReportDecoder.TEMPLATE_ID, RequestMarketSnapshotDecoder.TEMPLATE_ID,

@@ -28,6 +28,7 @@ import io.bourse.schema.ResetProtectionDecoder;
 import io.bourse.schema.SetDeadManTimerDecoder;
 import io.bourse.wire.LabelTail;
 import io.bourse.wire.OrderFlag;
+import io.bourse.wire.OrderOrigin;
 import org.agrona.DirectBuffer;
 
 import static io.bourse.service.ClientOrderIds.decode;
@@ -164,7 +165,7 @@ final class OrderCommandAdapter {
         request.sessionId = since1(version, message.sessionId());
         request.trailingDeltaBasisPoints = since1(version, message.trailingDeltaBasisPoints());
         request.selfTradePrevention = since1(version, message.selfTradePreventionRaw());
-        request.cancelOnDisconnect = since1(version, message.cancelOnDisconnect()) == 1;
+        origin(request, since1(version, message.cancelOnDisconnect()));
         request.minimumLots = since2(version, message.minimumLots());
         request.pegOffsetLevels = since2(version, message.pegOffsetLevels());
         request.pricing = since2(version, message.pricingRaw());
@@ -186,7 +187,7 @@ final class OrderCommandAdapter {
         engine.newOrderList(header, listRequest);
     }
 
-    private static void listedOrder(
+    private void listedOrder(
         final OrderRequest order, final ListedOrderDecoder decoder, final NewOrderListDecoder message) {
         order.clientOrderId.set(
             decoder.clientOrderId0(), decoder.clientOrderId1(), decoder.clientOrderId2(), decoder.clientOrderId3());
@@ -202,7 +203,12 @@ final class OrderCommandAdapter {
         order.selfTradePrevention = decoder.selfTradePrevention();
         order.instrumentId = message.instrumentId();
         order.sessionId = message.sessionId();
-        order.cancelOnDisconnect = message.cancelOnDisconnect() == 1;
+        origin(order, message.cancelOnDisconnect());
+    }
+
+    private void origin(final OrderRequest order, final long origin) {
+        order.cancelOnDisconnect = origin == OrderOrigin.SESSION;
+        order.mayBeRetry = origin == OrderOrigin.RETRYING_CLIENT && EarlierMessages.hasRetries(engine.rules());
     }
 
     private void onMassQuote(final CommandHeader header, final MassQuoteDecoder message) {
@@ -237,7 +243,7 @@ final class OrderCommandAdapter {
         request.sessionId = since1(version, message.sessionId());
         request.trailingDeltaBasisPoints = since1(version, message.trailingDeltaBasisPoints());
         request.selfTradePrevention = since1(version, message.selfTradePreventionRaw());
-        request.cancelOnDisconnect = since1(version, message.cancelOnDisconnect()) == 1;
+        origin(request, since1(version, message.cancelOnDisconnect()));
         request.minimumLots = since2(version, message.minimumLots());
         request.pegOffsetLevels = since2(version, message.pegOffsetLevels());
         request.pricing = since2(version, message.pricingRaw());

@@ -282,8 +282,8 @@ class GoldenSnapshotTest {
     void shouldRefuseAnotherStateUnderTheSameHash() throws IOException {
         final List<byte[]> messages = golden();
         final byte[] records = messages.get(messages.size() - 2);
-        // The last field of the last record.
-        records[records.length - 1] ^= 2;
+        // The order id of the last record, which is followed by a time.
+        records[records.length - 1 - Long.BYTES] ^= 2;
         seal(messages);
         final IllegalStateException refusal = assertThrows(
             IllegalStateException.class, () -> load(messages, GoldenState.emptyEngine()));

@@ -24,6 +24,8 @@ public final class Account extends Keyed {
     int openOrderCount;
     /** Of the whole family; only the master counts. */
     int pendingWithdrawalCount;
+    /** The family's entries in {@link Retries}; only the master counts. */
+    int recentOrderCount;
     /** Oldest stored deposit, withdrawal or transfer, see {@link TransferWindow}. */
     Transfer oldestTransfer;
     Transfer youngestTransfer;

@@ -281,8 +281,9 @@ final class EarlierRules {
     /** Under the rules of 0.8, UNCHANGED and ONLY_LOWER are as invalid as any negative number. */
     OrderCommands orderCommands(
         final Ledger ledger, final InstrumentTable instruments, final OrderLists lists, final OrderValidator validator,
-        final Amendments amendments, final OrderLifecycle lifecycle, final Matcher matcher, final UnexpiredOrders live) {
-        return new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live) {
+        final Amendments amendments, final OrderLifecycle lifecycle, final Matcher matcher, final UnexpiredOrders live,
+        final Retries recent) {
+        return new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live, recent) {
             @Override
             boolean isByAmount(final OrderRequest request, final Instrument instrument) {
                 return super.isByAmount(request, instrument) && rules.since(V0_9);

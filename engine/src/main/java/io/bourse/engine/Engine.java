@@ -107,8 +107,10 @@ public final class Engine {
             .add(instrumentCommands).add(delistings);
         final OrderValidator validator = new OrderValidator(expiries, live, capacity, blockedSessions, storage, margins);
         final Amendments amendments = new Amendments(lists, expiries, live, capacity, margins, lifecycle, matcher);
-        orderCommands = earlier.orderCommands(ledger, instruments, lists, validator, amendments, lifecycle, matcher, live);
-        orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher);
+        final Retries recent = new Retries(limits, shares, hashing, expiries);
+        orderCommands =
+            earlier.orderCommands(ledger, instruments, lists, validator, amendments, lifecycle, matcher, live, recent);
+        orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher, recent);
         quoteCommands = earlier.quoteCommands(ledger, instruments, validator, amendments, lifecycle, orderCommands, quoteSets);
         transfers = earlier.transfers(ledger, hashing, shares);
         nonces = new Nonces(limits, ledger, hashing);
@@ -123,7 +125,7 @@ public final class Engine {
         extensions = new Extensions(ledger, dueWork, expiries.alarm,
             new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher,
                 instrumentCommands));
-        state = newState();
+        state = newState().add(recent, RecordKind.RECENT_ORDER);
         sampler = new EarlierFormat(rules, stateHash);
     }
 

@@ -17,13 +17,14 @@ class OrderCommands {
     private final OrderLifecycle lifecycle;
     private final Matcher matcher;
     private final UnexpiredOrders live;
+    private final Retries recent;
     /** A request whose limit or quantity the engine has calculated. The caller's request is never changed. */
     private final OrderRequest calculated = new OrderRequest();
 
     OrderCommands(
         final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders, final OrderLists lists,
         final OrderValidator validator, final Amendments amendments, final OrderLifecycle lifecycle, final Matcher matcher,
-        final UnexpiredOrders live) {
+        final UnexpiredOrders live, final Retries recent) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
@@ -33,6 +34,7 @@ class OrderCommands {
         this.lifecycle = lifecycle;
         this.matcher = matcher;
         this.live = live;
+        this.recent = recent;
     }
 
     RejectReason enter(
@@ -47,11 +49,17 @@ class OrderCommands {
         final Account account = ledger.account(accountId);
         boolean idTaken = false;
         long content = 0;
+        long key = Retries.NO_KEY;
         if (account != null && !request.clientOrderId.isEmpty()) {
             content = RequestFingerprint.of(request);
             final Order open = orders.get(account, request.clientOrderId);
             if (isRepeat(open, content, result)) {
                 return null;
+            }
+            key = RequestFingerprint.keyOf(request, content);
+            final RejectReason retried = recent.check(account, key, result);
+            if (retried != null) {
+                return retried;
             }
             idTaken = open != null;
         }
@@ -60,6 +68,7 @@ class OrderCommands {
         final RejectReason reason = validator.check(priced, instrument, account, idTaken);
         if (reason == null) {
             enter(priced, instrument, account, side, content, timestampNs, result);
+            recent.onAccepted(account, key, result.subjectId);
         }
         return reason;
     }
@@ -201,8 +210,11 @@ class OrderCommands {
             }
         }
         final Order original = find(accountId, orderId, clientOrderId);
-        if (original == null) {
-            return RejectReason.UNKNOWN_ORDER;
+        // An order that keeps its id may return to its earlier terms, and is still only one order.
+        final long key = open != null && open == original ? Retries.NO_KEY : RequestFingerprint.keyOf(request, content);
+        final RejectReason retried = recent.check(account, key, result);
+        if (retried != null || original == null) {
+            return retried == null ? RejectReason.UNKNOWN_ORDER : retried;
         }
         if (lists.isLinked(original)) {
             return RejectReason.ORDER_NOT_AMENDABLE;
@@ -221,6 +233,7 @@ class OrderCommands {
         if (reason == null) {
             lifecycle.cancel(original, CloseReason.REPLACED);
             enter(calculated, instrument, account, side, content, timestampNs, result);
+            recent.onAccepted(account, key, result.subjectId);
         } else if (isTotalReached || (mode & Engine.REPLACE_CANCEL_REGARDLESS) != 0) {
             lifecycle.cancel(original, CloseReason.REQUESTED);
             result.count = 1;

@@ -10,6 +10,7 @@ final class OrderListCommands {
     private final OpenOrders orders;
     private final OrderValidator validator;
     private final Matcher matcher;
+    private final Retries recent;
     /** Results of the checks of each order of the list. */
     private final long[] limitTicks = new long[OrderListType.ORDERS_MAX];
     private final long[] triggerTicks = new long[OrderListType.ORDERS_MAX];
@@ -17,13 +18,14 @@ final class OrderListCommands {
 
     OrderListCommands(
         final EngineListener listener, final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders,
-        final OrderValidator validator, final Matcher matcher) {
+        final OrderValidator validator, final Matcher matcher, final Retries recent) {
         this.listener = listener;
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
         this.validator = validator;
         this.matcher = matcher;
+        this.recent = recent;
     }
 
     RejectReason enter(
@@ -49,6 +51,11 @@ final class OrderListCommands {
                 return null;
             }
         }
+        final long key = account == null ? Retries.NO_KEY : RequestFingerprint.keyOf(list, type);
+        final RejectReason retried = recent.check(account, key, result);
+        if (retried != null) {
+            return retried;
+        }
         final Instrument instrument = instruments.get(first.instrumentId);
         final RejectReason unsuited = instrument == null ? null : instrument.clearing.checkList();
         if (unsuited != null) {
@@ -60,6 +67,7 @@ final class OrderListCommands {
         }
         if (reason == null) {
             enter(type, list, instrument, account, content, timestampNs, result);
+            recent.onAccepted(account, key, result.subjectId);
         }
         return reason;
     }

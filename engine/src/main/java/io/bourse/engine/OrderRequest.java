@@ -43,6 +43,11 @@ public final class OrderRequest {
     public long sessionId;
     /** Whether the order is cancelled when its session ends. */
     public boolean cancelOnDisconnect;
+    /**
+     * Whether the request is a retry if one with this mark, the same client order id and the same content was accepted within 60
+     * seconds. It is then rejected with DUPLICATE_CLIENT_ORDER_ID, and the subject of the result is the earlier order.
+     */
+    public boolean mayBeRetry;
     /** Client order id; empty for none. */
     public final ClientOrderId clientOrderId = new ClientOrderId();
     /** Labels of the order. */

@@ -39,9 +39,11 @@ public enum RecordKind {
     /** The client order id with which a renamed open order was entered, in the order of the first renaming. */
     FIRST_NAME(17),
     /** A record of a part that was added through {@link Extensions}, by the id of the part, which is its first field. */
-    EXTENSION(18);
+    EXTENSION(18),
+    /** An accepted request whose retry is recognised, oldest first. */
+    RECENT_ORDER(19);
 
-    static final int CODE_COUNT = 19;
+    static final int CODE_COUNT = 20;
 
     private static final RecordKind[] BY_CODE = new RecordKind[CODE_COUNT];
 

@@ -33,6 +33,20 @@ final class RequestFingerprint {
         return hash;
     }
 
+    /** The key of a request with this hash in {@link Retries}. */
+    static long keyOf(final OrderRequest request, final long content) {
+        return request.mayBeRetry && !request.clientOrderId.isEmpty() ? add(content, request.clientOrderId) : Retries.NO_KEY;
+    }
+
+    /** The same for a list, which needs an id of its own or of any order. */
+    static long keyOf(final OrderListRequest list, final OrderListType type) {
+        boolean isNamed = !list.clientListId.isEmpty();
+        for (int i = 0; i < type.orderCount(); i++) {
+            isNamed |= !list.orders[i].clientOrderId.isEmpty();
+        }
+        return isNamed && list.orders[0].mayBeRetry ? add(of(list, type), list.clientListId) : Retries.NO_KEY;
+    }
+
     private static long fields(final OrderRequest request) {
         long hash = add(GOLDEN, request.orderType);
         hash = add(hash, request.timeInForce);

@@ -7,6 +7,7 @@ import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
@@ -41,6 +42,27 @@ class ExchangeTest {
         assertTrue(exchange.cancel("alice", orderId));
         assertTrue(exchange.withdraw("alice", "MATIC", "3"));
         assertEquals(new BigDecimal("7"), exchange.balance("alice", "MATIC").available());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, true", "0, 1, false", "0, 1000, true", "2, 1, true", "6, 0.0001, true"})
+    void shouldLetTheBuyerOfAShareOwnIt(final int decimals, final String step, final boolean isTaker) {
+        final Exchange exchange = Exchange.withBalances();
+        exchange.addAsset("SHARE", decimals);
+        exchange.addAsset("USD", 6);
+        exchange.addMarket(Market.of("SHARE", "USD").step(step).fees("0.001", "0.001"));
+        final BigDecimal cost = new BigDecimal(step).movePointRight(2);
+        final NewOrder buy = NewOrder.buy("bob", "SHARE_USD", step).limit("100");
+        final NewOrder sell = NewOrder.sell("alice", "SHARE_USD", step).limit("100");
+        exchange.deposit("alice", "SHARE", step);
+        exchange.deposit("bob", "USD", cost.toPlainString());
+        assertEquals(Optional.of(RejectReason.INSUFFICIENT_BALANCE), exchange.place(buy).rejection());
+        exchange.deposit("bob", "USD", cost.movePointLeft(3).toPlainString());
+
+        (isTaker ? List.of(sell, buy) : List.of(buy, sell)).forEach(exchange::place);
+
+        assertEquals(step, exchange.balance("bob", "SHARE").available().toPlainString());
+        assertEquals(new Balance(BigDecimal.ZERO, BigDecimal.ZERO), exchange.balance("bob", "USD"));
     }
 
     @Test

@@ -141,7 +141,7 @@ class EngineLoaderTest {
         for (int i = 0; i < count; i++) {
             final Snapshot snapshot = Snapshot.of(engine);
             final long[] removed = snapshot.records.remove(i);
-            if (removed[0] == RecordKind.FIRST_NAME.code()) {
+            if (removed[0] >= RecordKind.FIRST_NAME.code()) {
                 assertNotEquals(engine.stateHash(), load(snapshot).stateHash(), "they have no count, so the hash must tell");
             } else {
                 assertThrows(IllegalStateException.class, () -> load(snapshot), "without record=" + Arrays.toString(removed));
@@ -156,7 +156,11 @@ class EngineLoaderTest {
             final int index = i;
             final Snapshot shorter = Snapshot.of(engine);
             shorter.records.set(i, Arrays.copyOf(shorter.records.get(i), shorter.records.get(i).length - 1));
-            assertThrows(IllegalStateException.class, () -> load(shorter), "record=" + index);
+            if (shorter.records.get(i) == shorter.of(RecordKind.INSTRUMENT).getLast()) {
+                assertNotEquals(engine.stateHash(), load(shorter).stateHash(), "its last field is optional, so the hash tells");
+            } else {
+                assertThrows(IllegalStateException.class, () -> load(shorter), "record=" + index);
+            }
             final Snapshot longer = Snapshot.of(engine);
             longer.records.set(i, Arrays.copyOf(longer.records.get(i), longer.records.get(i).length + 1));
             assertThrows(IllegalStateException.class, () -> load(longer), "record=" + index);
@@ -279,7 +283,7 @@ class EngineLoaderTest {
     void shouldRefuseImpossibleRulesAndFamilies() {
         refuses("rules of instrumentId=1", RecordKind.INSTRUMENT, "priceStepTicks", 0);
         refuses("rules of instrumentId=1", RecordKind.INSTRUMENT, "referenceStartMs", 1);
-        refuses("the unknown instrumentId=4", RecordKind.INSTRUMENT_CHANGE, "instrumentId", 4);
+        refuses("the unknown instrumentId=5", RecordKind.INSTRUMENT_CHANGE, "instrumentId", 5);
         refuses("the change of instrumentId=3", RecordKind.INSTRUMENT_CHANGE, "value", 0);
         refuses("its settings are not possible", RecordKind.ACCOUNT, "blocked", 3);
         refuses("the master of accountId=1", RecordKind.ACCOUNT, "masterAccountId", 1);
@@ -314,7 +318,7 @@ class EngineLoaderTest {
         loads(snapshot -> snapshot.of(RecordKind.ORDER).get(0)[1] = 1);
         loads(snapshot -> snapshot.of(RecordKind.ORDER).get(0)[1] = lastOrderId);
         refusesOrder(RESTING, "accountId", 5);
-        refusesOrder(RESTING, "instrumentId", 4);
+        refusesOrder(RESTING, "instrumentId", 5);
         refusesOrder(RESTING, "place", 3);
         refusesOrder(RESTING, "side", 2);
         refusesOrder(RESTING, "orderType", 8);
@@ -398,7 +402,7 @@ class EngineLoaderTest {
     void shouldRefuseMoreThanTheLimits() {
         limits("accounts", "more accounts than the limit", 4);
         limits("assets", "more assets than the limit", 3);
-        limits("instruments", "more instruments than the limit", 3);
+        limits("instruments", "more instruments than the limit", 4);
         limits("gateways", "more gateways than the limit", 2);
         limits("blockedSessions", "more than the limit", 2);
     }

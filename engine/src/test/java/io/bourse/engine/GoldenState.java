@@ -22,6 +22,7 @@ public final class GoldenState {
             new String(commands.readAllBytes(), StandardCharsets.US_ASCII).lines().filter(line -> !line.startsWith("#"))
                 .filter(line -> level != RuleLevel.V0_8 || !line.contains(" as=renamed"))
                 .filter(line -> level.compareTo(RuleLevel.V0_10) >= 0 || !line.startsWith("default-stp"))
+                .filter(line -> level.compareTo(RuleLevel.V0_13) >= 0 || !line.contains(" SOL_NEW "))
                 .forEach(driver::execute);
         }
         return driver.engine;

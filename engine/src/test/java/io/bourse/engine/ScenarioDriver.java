@@ -351,6 +351,7 @@ final class ScenarioDriver {
             ? 0 : code(option("stp"), SelfTradePrevention.values(), SelfTradePrevention::code);
         request.sessionId = number("session", 0);
         request.cancelOnDisconnect = flag("cancel-on-disconnect");
+        request.mayBeRetry = flag("retrying");
         request.priceTicks = number("price", market ? 0 : Long.parseLong(parts[1]));
         request.quantityLots = Long.parseLong(parts[0]);
         request.quoteAmount = number("amount", 0);

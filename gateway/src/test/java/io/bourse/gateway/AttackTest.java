@@ -28,9 +28,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AttackTest {
     private static final String PASSWORD = "correct horse";
     private static final String ORDER = "/api/v1/order";
-    /** An order that ends at once, so that its client order id does not protect it. */
+    /** An order without a client order id, which would protect it. */
     private static final String TERMS = """
-        {"market":"AAA_QQQ","side":"BUY","price":"1","quantity":"1","time_in_force":"IOC","client_order_id":"bid"}""";
+        {"market":"AAA_QQQ","side":"BUY","price":"1","quantity":"1","time_in_force":"IOC"}""";
 
     private static TestExchange exchange;
     private static int port;

@@ -213,7 +213,8 @@ final class SafeRetryTest {
     @Test
     void shouldReuseAnIdWithoutTheOptionAndRefuseOtherValuesOfIt() {
         final RestClient reusing = buyer.at("http://localhost:" + exchange.port());
-        assertNotEquals(ok(post(reusing, "order", BUY)).text("order_id"), ok(post(reusing, "order", BUY)).text("order_id"));
+        assertNotEquals(ok(post(reusing, "order", BUY)).text("order_id"),
+            ok(post(reusing, "order", BUY.replace("'1'", "'2'"))).text("order_id"));
         assertEquals("--client-order-ids must be reuse or once, not twice", assertThrows(IllegalArgumentException.class,
             () -> GatewayOptions.parse(exchange.gatewayOptions("--client-order-ids", "twice"))).getMessage());
     }

@@ -39,6 +39,7 @@ import io.bourse.schema.SetSelfTradePreventionEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TransferEncoder;
 import io.bourse.schema.UseNonceEncoder;
+import io.bourse.wire.OrderOrigin;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.List;
@@ -79,8 +80,15 @@ public final class ClusterRequests {
     private final RequestQueue queue;
     private final int gatewayId;
     private final BooleanSupplier connected;
+    private final boolean marksRetries;
 
     ClusterRequests(final RequestQueue queue, final int gatewayId, final BooleanSupplier connected) {
+        this(queue, gatewayId, connected, false);
+    }
+
+    private ClusterRequests(
+        final RequestQueue queue, final int gatewayId, final BooleanSupplier connected, final boolean marksRetries) {
+        this.marksRetries = marksRetries;
         this.queue = queue;
         this.gatewayId = gatewayId;
         this.connected = connected;
@@ -89,6 +97,14 @@ public final class ClusterRequests {
     /** Requests that are reserved for operators. */
     public OperatorRequests operator() {
         return operator;
+    }
+
+    /**
+     * The same requests, for orders without a session. The members execute a new order, list or replace with the same client ids
+     * and content only once in 60 seconds, see {@link Outcome#isRetry}.
+     */
+    public ClusterRequests recognisingRetries() {
+        return new ClusterRequests(queue, gatewayId, connected, true);
     }
 
     /** The commands and queries of perpetual futures. */
@@ -101,7 +117,14 @@ public final class ClusterRequests {
         final long accountId, final int instrumentId, final Side side, final NewOrder order) {
         final Text id = Text.clientOrderId(order.clientOrderId());
         return command(accountId, NewOrderEncoder.BLOCK_LENGTH + order.labelsLength(), new NewOrderEncoder()::wrapAndApplyHeader,
-            message -> order.encode(id, instrumentId, side, message));
+            message -> {
+                order.encode(id, instrumentId, side, message);
+                message.cancelOnDisconnect(origin(order));
+            });
+    }
+
+    private short origin(final NewOrder order) {
+        return order.cancelOnDisconnect() ? OrderOrigin.SESSION : marksRetries ? OrderOrigin.RETRYING_CLIENT : 0;
     }
 
     /**
@@ -115,7 +138,10 @@ public final class ClusterRequests {
         final List<ListedOrder> orders) {
         final NewOrderList list = new NewOrderList(instrumentId, type, clientListId, orders);
         return command(accountId, NewOrderListEncoder.BLOCK_LENGTH + list.labelsLength(),
-            new NewOrderListEncoder()::wrapAndApplyHeader, list::encode);
+            new NewOrderListEncoder()::wrapAndApplyHeader, message -> {
+                list.encode(message);
+                message.cancelOnDisconnect(origin(orders.getFirst().order()));
+            });
     }
 
     /** Cancels the open orders of a list. */
@@ -161,7 +187,7 @@ public final class ClusterRequests {
                     .stopPriceTicks(order.stopPriceTicks()).displayLots(order.displayLots()).expireTimeNs(order.expireTimeNs())
                     .sessionId(order.sessionId()).trailingDeltaBasisPoints(order.trailingDeltaBasisPoints())
                     .selfTradePrevention(order.selfTradePrevention())
-                    .cancelOnDisconnect((short) (order.cancelOnDisconnect() ? 1 : 0)).mode((short) mode)
+                    .cancelOnDisconnect(origin(order)).mode((short) mode)
                     .minimumLots(order.entry().minimumLots()).pegOffsetLevels(order.entry().pegOffsetLevels())
                     .pricing(order.entry().pricing());
                 NewOrder.appendLabels(List.of(order), message.buffer(), message.offset());

@@ -87,6 +87,11 @@ public record Outcome(
             selfTradePrevention);
     }
 
+    /** Whether it was rejected because an earlier attempt was accepted, whose order is the subject. */
+    public boolean isRetry() {
+        return code == ResultCode.DUPLICATE_CLIENT_ORDER_ID && subjectId != 0;
+    }
+
     /** The result of a request to replace an order. */
     public ReplaceResult replacement() {
         if (isOk()) {

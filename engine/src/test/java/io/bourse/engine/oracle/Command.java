@@ -20,6 +20,8 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
     static final int PREVENTION = 11;
     static final int SESSION = 12;
     static final int ON_DISCONNECT = 13;
+    /** In that field: the order has no session, and may be a retry. */
+    static final int MAY_BE_RETRY = 2;
     static final int ID = 14;
     static final int MINIMUM = 18;
     static final int PEG_OFFSET = 19;
@@ -116,5 +118,10 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
             case RESET_PROTECTION -> level >= 12 || field(4) == 0;
             default -> true;
         };
+    }
+
+    /** A field of an order as far as it is its content, which the mark of a retry is not. */
+    long content(final int index) {
+        return index == ON_DISCONNECT && field(index) == MAY_BE_RETRY ? 0 : field(index);
     }
 }

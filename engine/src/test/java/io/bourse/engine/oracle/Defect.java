@@ -184,6 +184,7 @@ record Defect(String name, String file, String original, String replacement) {
         new Defect("orders above a new maximum price stay", "Misfits",
             "order.priceTicks > instrument.maxPriceTicks", "false"),
         new Defect("a delisting stops after its first step", "Delistings", "alarm.include(nextDeadlineNs());", ""),
+        new Defect("a retry is executed again", "Retries", "it.requestKey == key", "false"),
         new Defect("a dropped nonce is accepted again", "Nonces", "timestampMs <= window.floorMs || ", ""),
         new Defect("a snapshot forgets what prevention took", "OrderWriter",
             "visitor.field(\"preventedLots\", order.preventedLots);", "visitor.field(\"preventedLots\", 0);"));

@@ -164,7 +164,7 @@ final class EngineDriver {
         return quotes;
     }
 
-    private static OrderRequest fill(final OrderRequest request, final long[] it) {
+    private OrderRequest fill(final OrderRequest request, final long[] it) {
         request.instrumentId = (int) it[Command.INSTRUMENT];
         request.side = (int) it[Command.SIDE];
         request.orderType = (int) it[Command.TYPE];
@@ -178,7 +178,9 @@ final class EngineDriver {
         request.expireTimeNs = it[Command.EXPIRES];
         request.selfTradePrevention = (int) it[Command.PREVENTION];
         request.sessionId = it[Command.SESSION];
-        request.cancelOnDisconnect = it[Command.ON_DISCONNECT] != 0;
+        final boolean isMarked = it[Command.ON_DISCONNECT] == Command.MAY_BE_RETRY;
+        request.cancelOnDisconnect = it[Command.ON_DISCONNECT] != 0 && !isMarked;
+        request.mayBeRetry = isMarked && engine.rules().since(RuleLevel.V0_13);
         request.clientOrderId.set(it[Command.ID], it[Command.ID + 1], it[Command.ID + 2], it[Command.ID + 3]);
         request.minimumLots = it[Command.MINIMUM];
         request.pegOffsetLevels = (int) it[Command.PEG_OFFSET];

@@ -97,7 +97,7 @@ final class NaiveOrder {
         expires = command.field(Command.EXPIRES);
         prevention = command.intField(Command.PREVENTION);
         session = command.field(Command.SESSION);
-        onDisconnect = command.field(Command.ON_DISCONNECT) != 0;
+        onDisconnect = command.content(Command.ON_DISCONNECT) != 0;
     }
 
     private boolean isListOf(final int type) {
@@ -187,7 +187,7 @@ final class NaiveOrder {
             return false;
         }
         for (int i = command.kind() == CommandKind.REPLACE ? Command.TYPE : 0; i < command.fields().length; i++) {
-            if (i != Command.SESSION && (i < Command.ID || i >= Command.ID + 4) && command.field(i) != other.field(i)) {
+            if (i != Command.SESSION && (i < Command.ID || i >= Command.ID + 4) && command.content(i) != other.content(i)) {
                 return false;
             }
         }

@@ -14,6 +14,7 @@ final class NaiveOrderCommands {
     static final int KEEP_TOTAL = 2;
     static final int ONLY_UNFILLED = 4;
 
+    final NaiveRetries retries;
     private final NaiveState state;
     private final NaiveLedger ledger;
     private final NaiveValidator validator;
@@ -25,6 +26,7 @@ final class NaiveOrderCommands {
         final NaiveState state, final NaiveLedger ledger, final NaiveValidator validator, final NaiveLifecycle lifecycle,
         final NaiveStops stops, final NaiveMatching matching) {
         this.state = state;
+        retries = new NaiveRetries(state);
         this.ledger = ledger;
         this.validator = validator;
         this.lifecycle = lifecycle;
@@ -48,6 +50,10 @@ final class NaiveOrderCommands {
         if (isRepeat(command, result)) {
             return null;
         }
+        final RejectReason retried = retries.reject(command, result);
+        if (retried != null) {
+            return retried;
+        }
         final NaiveOrder order = new NaiveOrder(command, null);
         if (state.hasRulesOf9() && order.side == 1 && order.type == NaiveOrder.MARKET && order.amount > 0 &&
             order.quantity == 0 && state.instrument(order.instrumentId) != null) {
@@ -56,6 +62,7 @@ final class NaiveOrderCommands {
         final RejectReason reason = validator.reject(order, null);
         if (reason == null) {
             accept(order, validator.reservation(order, null), result);
+            retries.remember(command, order.id);
         }
         return reason;
     }
@@ -100,6 +107,11 @@ final class NaiveOrderCommands {
             return null;
         }
         final NaiveOrder original = find(command, Command.ORIGINAL);
+        final boolean keepsId = original != null && original == state.find(command.accountId(), 0, command.fields(), Command.ID);
+        final RejectReason retried = keepsId ? null : retries.reject(command, result);
+        if (retried != null) {
+            return retried;
+        }
         if (original == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
@@ -121,6 +133,9 @@ final class NaiveOrderCommands {
             final BigInteger reservation = validator.reservation(order, original);
             lifecycle.cancel(original, CloseReason.REPLACED);
             accept(order, reservation, result);
+            if (!keepsId) {
+                retries.remember(command, order.id);
+            }
         } else if (reached || (mode & CANCEL_REGARDLESS) != 0) {
             lifecycle.cancel(original, CloseReason.REQUESTED);
             result.count = 1;

@@ -58,6 +58,10 @@ final class NaiveOrderLists {
         if (isRepeat(command, list, result)) {
             return null;
         }
+        final RejectReason retried = orders.retries.reject(command, result);
+        if (retried != null) {
+            return retried;
+        }
         for (final NaiveOrder order : list) {
             order.list = list;
             order.listCommand = command;
@@ -65,6 +69,7 @@ final class NaiveOrderLists {
         final RejectReason reason = reject(type, list, result);
         if (reason == null) {
             accept(type, list, result);
+            orders.retries.remember(command, first.id);
         }
         return reason;
     }
@@ -87,7 +92,7 @@ final class NaiveOrderLists {
         for (int i = 0; i < list.size(); i++) {
             final Command before = known.listCommand.order(i);
             for (int field = 0; field < Command.ORDER_FIELDS; field++) {
-                if (field != Command.SESSION && before.field(field) != list.get(i).command.field(field)) {
+                if (field != Command.SESSION && before.content(field) != list.get(i).command.content(field)) {
                     return false;
                 }
             }

@@ -56,6 +56,9 @@ final class OrderGenerator {
         }
         if (swarm.oneIn(swarm.idOdds)) {
             name(it, Command.ID);
+            if (it[Command.SESSION] == 0 && it[Command.QUANTITY] % 2 == 1) {
+                it[Command.ON_DISCONNECT] = Command.MAY_BE_RETRY;
+            }
         }
     }
 

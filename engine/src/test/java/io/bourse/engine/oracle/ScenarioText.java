@@ -114,7 +114,9 @@ final class ScenarioText {
         final String by = option(it[name] != 0 ? "" : NaiveText.unpack(it, name + 1),
             command.kind() == CommandKind.REPLACE ? "original" : "id");
         final String order = entry ? it[Command.QUANTITY] + "@" + it[Command.PRICE] + named(it, 0, ORDER_NAMES) +
-            (it[Command.ON_DISCONNECT] != 0 ? " cancel-on-disconnect" : "") + option(NaiveText.unpack(it, Command.ID), "id") : "";
+            (it[Command.ON_DISCONNECT] == 1 ? " cancel-on-disconnect" : "") +
+            (it[Command.ON_DISCONNECT] == Command.MAY_BE_RETRY ? " retrying" : "") +
+            option(NaiveText.unpack(it, Command.ID), "id") : "";
         return switch (command.kind()) {
             case NEW_ORDER -> (it[Command.SIDE] == 1 ? "sell " : "buy ") + command.accountId() + " " + it[0] + " " + order;
             case REPLACE -> "replace " + command.accountId() + " " + it[name] + " " + order + by + " mode=" + it[Command.MODE];

@@ -57,7 +57,7 @@ final class ImportSystemTest {
         Stream.of("TIN", "GOLD", "EUR").forEach(asset ->
             exchange.operator().post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 4)).ok());
         Stream.of("TIN", "GOLD").forEach(base -> exchange.operator().post("/api/v1/admin/markets", Map.of("symbol", base + "_EUR",
-            "base", base, "quote", "EUR", "tick_size", "0.01", "step_size", "0.01", "maker_fee_ppm", 1000,
+            "base", base, "quote", "EUR", "tick_size", "0.01", "step_size", "0.1", "maker_fee_ppm", 1000,
             "taker_fee_ppm", 2000)).ok());
         exchange.operator().get("/api/v1/admin/audit").ok();
         silent = RunFile.connect(CommandLine.populateCommand(new TargetOption(), "--data=" + exchange.data()));

@@ -1,8 +1,10 @@
 package io.bourse.deploy.admin.doctor;
 
+import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.ClusterOperator;
+import io.bourse.client.Instrument;
 import io.bourse.gateway.business.users.RefusedException;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -25,7 +28,7 @@ import java.util.function.Supplier;
 import static io.bourse.deploy.admin.doctor.Report.Level.FAILURE;
 import static io.bourse.deploy.admin.doctor.Report.Level.WARNING;
 
-/** What only a running exchange can tell: its master key, its backups, and what keeps one operator from acting alone. */
+/** What only a running exchange can tell: its master key, backups and spot markets, and what keeps one operator in check. */
 final class ControlChecks {
     private static final Duration BACKUP_AGE_MAX = Duration.ofHours(25);
     private static final Duration VERIFICATION_AGE_MAX = Duration.ofDays(8);
@@ -53,6 +56,7 @@ final class ControlChecks {
                 report.check(false, WARNING, "controls", "an operator has proposed " + each.request(),
                     "send the same request, or DELETE /api/v1/admin/proposals/" + each.proposalId());
             }
+            checkMarkets(registry);
         } catch (final IllegalArgumentException | IllegalStateException | UncheckedIOException | RefusedException e) {
             report.check(false, WARNING, "controls", "they cannot be read (" + e.getMessage() + ")",
                 "try again when the exchange runs, on a host with the key of an operator's tools");
@@ -82,6 +86,28 @@ final class ControlChecks {
 
     private static String when(final String done, final Instant time) {
         return time.equals(Instant.EPOCH) ? "never " + done : "last " + done + " at " + time.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private void checkMarkets(final Registry registry) {
+        try (Connection connection = stores.get().postgres().open("bourse-doctor");
+            Statement statement = connection.createStatement();
+            ResultSet markets = statement.executeQuery("select * from instruments where state <> 'DELISTED' order by symbol")) {
+            while (markets.next()) {
+                final String symbol = markets.getString("symbol");
+                if (!symbol.endsWith(Instrument.PERPETUAL_SUFFIX)) {
+                    checkFees(registry, symbol, markets.getInt("instrument_id"));
+                }
+            }
+        } catch (final IOException | SQLException e) {
+            report.check(false, WARNING, "markets", "they cannot be read", "try again on a host with a gateway");
+        }
+    }
+
+    private void checkFees(final Registry registry, final String symbol, final int instrumentId) {
+        if (registry.execute(new Command.MoveFeesToQuote(instrumentId, true)).count() > 0) {
+            report.check(false, FAILURE, "markets", symbol + " rounds the fees of buyers up to a large part of their purchase",
+                "run " + Report.api("markets/" + symbol + "/fees-in-quote", ""));
+        }
     }
 
     /** Only the database lists the assets. */

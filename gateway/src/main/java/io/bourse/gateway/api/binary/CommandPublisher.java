@@ -44,6 +44,7 @@ import io.bourse.wire.LabelFields;
 import io.bourse.wire.LabelTail;
 import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
+import io.bourse.wire.OrderOrigin;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -96,13 +97,18 @@ final class CommandPublisher {
             .sessionId(session.sessionId())
             .trailingDeltaBasisPoints(request.trailingDeltaBasisPoints())
             .selfTradePrevention(SelfTradePrevention.get(request.selfTradePreventionRaw()))
-            .cancelOnDisconnect(request.cancelOnDisconnect())
+            .cancelOnDisconnect(origin(request.cancelOnDisconnect()))
             .minimumLots(request.minimumQuantity())
             .pegOffsetLevels(request.pegOffsetLevels())
             .pricing(Pricing.get(request.pricingRaw()));
         labels(0, 1, LabelFields.NEW_ORDER, request.buffer(), request.offset(), request.actingVersion());
         putLabel(0, 1, OrderFlag.SLOT, request.flags());
         return send(request.deadlineNs());
+    }
+
+    /** The other values of the command's field are not for sessions. */
+    private static short origin(final short cancelOnDisconnect) {
+        return cancelOnDisconnect == OrderOrigin.SESSION ? OrderOrigin.SESSION : 0;
     }
 
     boolean cancelOrder(final BinarySession session, final CancelOrderDecoder request) {
@@ -136,7 +142,7 @@ final class CommandPublisher {
             .sessionId(session.sessionId())
             .trailingDeltaBasisPoints(0)
             .selfTradePrevention(SelfTradePrevention.get(request.selfTradePreventionRaw()))
-            .cancelOnDisconnect(request.cancelOnDisconnect())
+            .cancelOnDisconnect(origin(request.cancelOnDisconnect()))
             .minimumLots(request.minimumQuantity())
             .pegOffsetLevels(request.pegOffsetLevels())
             .pricing(Pricing.get(request.pricingRaw()))
@@ -160,7 +166,7 @@ final class CommandPublisher {
             .sessionId(session.sessionId())
             .instrumentId(request.instrumentId())
             .listType(fitsType ? type : OrderListType.NULL_VAL)
-            .cancelOnDisconnect(request.cancelOnDisconnect());
+            .cancelOnDisconnect(origin(request.cancelOnDisconnect()));
         final boolean hasFlags = request.actingVersion() >= NewOrderListDecoder.OrdersDecoder.flagsSinceVersion();
         for (int i = 0; fitsType && from.hasNext(); i++) {
             final int offset = request.limit();

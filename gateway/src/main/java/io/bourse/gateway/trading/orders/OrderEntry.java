@@ -6,6 +6,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.client.cluster.ReplaceResult;
+import io.bourse.gateway.transport.request.AccessCode;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.ServerCode;
@@ -45,7 +46,7 @@ public final class OrderEntry {
     private static final long LOCK_POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final Comparator<ClientIdLocks.Key> LOCK_ORDER = Comparator.comparingInt(ClientIdLocks.Key::clientId);
 
-    private final ClusterRequests cluster;
+    private final Supplier<ClusterRequests> cluster;
     private final History history;
     private final ClientIdLocks clientIdLocks;
     private final ReadYourWrites readYourWrites;
@@ -58,24 +59,35 @@ public final class OrderEntry {
     public OrderEntry(
         final ClusterRequests cluster, final History history, final ClientIdLocks clientIdLocks,
         final ReadYourWrites readYourWrites) {
+        this(() -> cluster, history, clientIdLocks, readYourWrites);
+    }
+
+    private OrderEntry(
+        final Supplier<ClusterRequests> cluster, final History history, final ClientIdLocks clientIdLocks,
+        final ReadYourWrites readYourWrites) {
         this.cluster = cluster;
         this.history = history;
         this.clientIdLocks = clientIdLocks;
         this.readYourWrites = readYourWrites;
     }
 
+    /** The same for {@code /api/v1}, where the members also recognise the retry of an order that has ended. */
+    public OrderEntry recognisingRetries() {
+        return new OrderEntry(() -> cluster.get().recognisingRetries(), history, clientIdLocks, readYourWrites);
+    }
+
     /** Enters an order, and blocks only if its id has to be looked up. The supplier waits for the result or throws its error. */
     public Supplier<OrderResult> order(final long accountId, final OrderForm form) {
         final Supplier<CompletableFuture<Outcome>> send =
-            () -> cluster.newOrder(accountId, form.instrument().instrumentId(), form.side(), form.order());
+            () -> cluster.get().newOrder(accountId, form.instrument().instrumentId(), form.side(), form.order());
         final List<String> ids = idsToCheck(Stream.of(form.order().clientOrderId()));
         if (ids.isEmpty()) {
             final CompletableFuture<Outcome> sent = send.get();
-            return () -> RequestErrors.awaitOk(sent).order();
+            return () -> accepted(sent).order();
         }
         try {
             final OrderResult result = alone(accountId, ids, () -> earlier(accountId, form).map(entry -> repeated(entry, form))
-                .orElseGet(() -> RequestErrors.awaitOk(send.get()).order()));
+                .orElseGet(() -> accepted(send.get()).order()));
             return () -> result;
         } catch (final RuntimeException failure) {
             return () -> {
@@ -93,7 +105,8 @@ public final class OrderEntry {
         final long accountId, final long orderId, final String clientOrderId, final long originalOrderId, final int mode,
         final OrderForm form) {
         final Supplier<ReplaceResult> send =
-            () -> cluster.replaceOrder(accountId, orderId, clientOrderId, mode, form.order()).join().replacement();
+            () -> unlessRetry(cluster.get().replaceOrder(accountId, orderId, clientOrderId, mode, form.order()).join())
+                .replacement();
         final List<String> ids = idsToCheck(Stream.of(form.order().clientOrderId()));
         if (ids.isEmpty()) {
             return send.get();
@@ -119,7 +132,7 @@ public final class OrderEntry {
     public EnteredList list(final long accountId, final OrderListType type, final String clientListId,
         final List<OrderForm> forms) {
         final List<ClusterRequests.ListedOrder> listed = forms.stream().map(OrderForm::listed).toList();
-        final Supplier<EnteredList> send = () -> new EnteredList(RequestErrors.awaitOk(cluster
+        final Supplier<EnteredList> send = () -> new EnteredList(accepted(cluster.get()
             .newOrderList(accountId, forms.getFirst().instrument().instrumentId(), type, clientListId, listed)).order(),
             clientListId, forms);
         final List<String> ids =
@@ -136,6 +149,19 @@ public final class OrderEntry {
                 .flatMap(list -> repeated(list, type, forms))
                 .orElseThrow(OrderEntry::duplicate)).orElseGet(send);
         });
+    }
+
+    private static Outcome accepted(final CompletableFuture<Outcome> command) {
+        unlessRetry(command.join());
+        return RequestErrors.awaitOk(command);
+    }
+
+    private static Outcome unlessRetry(final Outcome outcome) {
+        if (outcome.isRetry()) {
+            throw AccessCode.ALREADY_RECEIVED.error("This is a retry of the order " + outcome.subjectId() + ", which was " +
+                "accepted within the last 60 seconds. Query its outcome, or give a new order a new client_order_id.");
+        }
+        return outcome;
     }
 
     private static OrderResult repeated(final Entry entry, final OrderForm form) {

@@ -215,8 +215,7 @@ public final class V1Client extends WebClient {
         while (!isSettled) {
             final long deadlineMs = newDeadlineMs();
             final Attempts.Attempt attempt = entry(order, deadlineMs);
-            final Reply reply =
-                line.v1("POST", "/order", fields(order).with("market", order.market).with("deadline", deadlineMs));
+            final Reply reply = post("/order", fields(order).with("market", order.market).with("deadline", deadlineMs), line);
             onOrder(reply, reply.body());
             isSettled = settleEntry(attempt, order, reply, deadlineMs, line);
         }
@@ -225,8 +224,8 @@ public final class V1Client extends WebClient {
     private void enterBatch(final List<Terms> orders, final Line line) {
         final long deadlineMs = newDeadlineMs();
         final List<Attempts.Attempt> attempts = orders.stream().map(order -> entry(order, deadlineMs)).toList();
-        final Reply reply = line.v1("POST", "/orders", new Fields().with("market", orders.getFirst().market)
-            .with("deadline", deadlineMs).with("orders", orders.stream().map(V1Client::fields).toList()));
+        final Reply reply = post("/orders", new Fields().with("market", orders.getFirst().market)
+            .with("deadline", deadlineMs).with("orders", orders.stream().map(V1Client::fields).toList()), line);
         for (int i = 0; i < orders.size(); i++) {
             final Reply part = part(reply, i);
             onOrder(part, part.body());
@@ -237,9 +236,9 @@ public final class V1Client extends WebClient {
     private void enterList(final Request.EnterList list, final Line line) {
         final long deadlineMs = newDeadlineMs();
         final List<Attempts.Attempt> attempts = list.orders().stream().map(order -> entry(order, deadlineMs)).toList();
-        final Reply reply = line.v1("POST", "/order/list", new Fields().with("market", list.orders().getFirst().market)
+        final Reply reply = post("/order/list", new Fields().with("market", list.orders().getFirst().market)
             .with("list_type", list.type()).with("client_list_id", list.clientListId()).with("deadline", deadlineMs)
-            .with("orders", list.orders().stream().map(V1Client::fields).toList()));
+            .with("orders", list.orders().stream().map(V1Client::fields).toList()), line);
         for (int i = 0; i < attempts.size(); i++) {
             onOrder(reply, reply.body().path("orders").path(i));
             settleEntry(attempts.get(i), list.orders().get(i), reply, deadlineMs, line);
@@ -253,9 +252,24 @@ public final class V1Client extends WebClient {
         final Fields fields = fields(order).with("order_id", replace.original().get(Fact.ORDER_ID).toString())
             .with("new_client_order_id", order.clientOrderId).with("deadline", deadlineMs);
         fields.keySet().removeAll(List.of("client_order_id", "side"));
-        final Reply reply = line.v1("POST", "/order/replace", fields);
+        final Reply reply = post("/order/replace", fields, line);
         onOrder(reply, reply.body());
         settleEntry(attempt, order, reply, deadlineMs, line);
+    }
+
+    /** Sends new orders, and sometimes retries them blindly: if their outcome is unknown, or as if a success had been lost. */
+    private Reply post(final String route, final Fields body, final Line line) {
+        final Reply first = line.v1("POST", route, body);
+        final boolean isUnknown = first.outcome() == Outcome.UNKNOWN;
+        final boolean isAccepted = first.outcome() == Outcome.SUCCESS && first.body().findValue("code") == null;
+        if (!scheduler.chance(isUnknown ? 0.5 : isAccepted ? 0.05 : 0)) {
+            return first;
+        }
+        scheduler.trace().count("retried order");
+        host.sleep(scheduler.durationNs(2, 200));
+        line.v1("POST", route, body);
+        // The deadline that the first response names does not bind the retry.
+        return isUnknown ? Reply.lost(first.sentNs()) : first;
     }
 
     private void amend(final List<Request.Amend> amends, final Line line) {
