@@ -34,8 +34,8 @@ export const asset = (name, label, assets, value) => ({ name, label, value, choi
 const tier = (value) => ({ ...integer('fee_tier', say`Fee tier`, value), choices: TIERS });
 export const fees = (market) => [share('maker_fee_ppm', say`Maker fee`, market.maker_fee_ppm, 4), share('taker_fee_ppm', say`Taker fee`, market.taker_fee_ppm, 4)];
 export const steps = (market = {}) => [decimal('tick_size', say`Price step`, market.tick_size), decimal('step_size', say`Quantity step`, market.step_size)];
-export const protection = (market = {}) => [share('price_range_bps', say`Market orders trade within`, market.price_range_bps, 2),
-  share('price_band_bps', say`Limits must be within`, market.price_band_bps, 2)];
+export const protection = () => [share('price_range_bps', say`Market orders trade within`, undefined, 2),
+  share('price_band_bps', say`Limits must be within`, undefined, 2)];
 export const SIZES = [decimal('min_quantity', say`Smallest quantity`), decimal('max_quantity', say`Largest quantity`),
   decimal('min_notional', say`Smallest value`), decimal('max_notional', say`Largest value`)];
 

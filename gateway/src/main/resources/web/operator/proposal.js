@@ -39,5 +39,5 @@ export function marketFor(price, baseDecimals, quoteDecimals) {
   const ticks = BigInt(Math.max(1, Math.round(price / 10 ** tick)));
   return { tick_size: powerOfTen(tick), step_size: powerOfTen(step),
     reference_price: tick < 0 ? shortText(ticks, -tick) : String(ticks * 10n ** BigInt(tick)),
-    price_range_bps: 500, price_band_bps: 3000, maker_fee_ppm: 1000, taker_fee_ppm: 2000 };
+    maker_fee_ppm: 1000, taker_fee_ppm: 2000 };
 }

@@ -166,9 +166,9 @@ export const TEXTS = {
   'Choose two different assets, and a price above zero.': [
     'Wählen Sie zwei verschiedene Assets und einen Preis über null.',
     '请选择两种不同的资产，并输入大于零的价格。'],
-  'The percentages are measured from the first price, and later from the average of the last minute.': [
-    'Die Prozente zählen vom ersten Preis, später vom Durchschnitt der letzten Minute.',
-    '百分比先以初始价格为基准，之后以最近一分钟的均价为基准。'],
+  'Empty price limits get safe defaults. They are measured from the first price, and later from the average of the last minute.': [
+    'Leere Preisgrenzen erhalten sichere Standardwerte. Sie zählen vom ersten Preis, später vom Durchschnitt der letzten Minute.',
+    '价格限制留空则使用安全的默认值。它们先以初始价格为基准，之后以最近一分钟的均价为基准。'],
   Symbol: ['Symbol', '代码'], 'First price': ['Erster Preis', '初始价格'],
   'Everybody sees the market at once. It can be removed until it has had an order.': [
     'Alle sehen den Markt sofort. Er lässt sich bis zur ersten Order entfernen.',

@@ -33,7 +33,7 @@ abstract class AmendBatchCases {
         exchange = ProtocolsTest.exchange();
         exchange.defineAssets("A", "B", "Q");
         exchange.defineMarket("A", "Q");
-        ok(exchange.operator().post("/api/v1/admin/markets",
+        ok(exchange.operator().post(TestExchange.UNPROTECTED_MARKETS,
             Map.of("symbol", "B_Q", "base", "B", "quote", "Q", "tick_size", "1", "step_size", "1")));
         gateway = exchange.gateway(2, "--binary-port", "0");
     }

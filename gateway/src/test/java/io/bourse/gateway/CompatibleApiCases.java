@@ -43,7 +43,7 @@ abstract class CompatibleApiCases {
     static void start() throws Exception {
         exchange = ProtocolsTest.exchange();
         exchange.defineAssets("CCC", "QQQ");
-        assertEquals(200, exchange.operator().post("/api/v1/admin/markets", Map.of("symbol", "CCC_QQQ", "base", "CCC",
+        assertEquals(200, exchange.operator().post(TestExchange.UNPROTECTED_MARKETS, Map.of("symbol", "CCC_QQQ", "base", "CCC",
             "quote", "QQQ", "tick_size", "0.01", "step_size", "0.001", "min_notional", "1")).status());
         final RestClient anybody = TestExchange.client(exchange.port());
         TestExchange.await(() -> anybody.get("/api/v3/depth?symbol=CCCQQQ").status() == 200);

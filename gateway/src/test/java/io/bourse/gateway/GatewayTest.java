@@ -64,7 +64,7 @@ class GatewayTest {
     /** A market of its own for each test, so that none sees another's orders. */
     private static String market() throws Exception {
         final String symbol = "M" + NUMBER.incrementAndGet() + "_QQQ";
-        ok(exchange.operator().post("/api/v1/admin/markets", Map.of("symbol", symbol, "base", "AAA", "quote", "QQQ",
+        ok(exchange.operator().post(TestExchange.UNPROTECTED_MARKETS, Map.of("symbol", symbol, "base", "AAA", "quote", "QQQ",
             "tick_size", "0.01", "step_size", "0.001", "max_quantity", "1000000", "max_price", "100000",
             "taker_fee_ppm", 1000)));
         TestExchange.await(() -> anybody.get("/api/v1/depth?symbol=" + symbol).status() == 200);

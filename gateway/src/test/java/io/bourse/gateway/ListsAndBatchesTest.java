@@ -62,7 +62,7 @@ class ListsAndBatchesTest {
     @BeforeEach
     void defineMarket() throws Exception {
         market = "M" + ++instrumentId + "_QQQ";
-        ok(exchange.operator().post("/api/v1/admin/markets",
+        ok(exchange.operator().post(TestExchange.UNPROTECTED_MARKETS,
             Map.of("symbol", market, "base", "AAA", "quote", "QQQ", "tick_size", "1", "step_size", "1")));
         TestExchange.await(() -> TestExchange.client(gateway.port()).get("/api/v1/depth?symbol=" + market).status() == 200);
         user = exchange.trader();

@@ -62,7 +62,8 @@ abstract class MarketRulesCases {
     void defineMarket() throws Exception {
         market = "M" + ++marketCount + "_QQQ";
         ok(post(exchange.operator(), "admin/markets",
-            "symbol=" + market + " base=AAA quote=QQQ tick_size=0.01 step_size=0.001 taker_fee_ppm=1000"));
+            "symbol=" + market + " base=AAA quote=QQQ tick_size=0.01 step_size=0.001 taker_fee_ppm=1000" +
+            " price_range_bps=0 price_band_bps=0"));
         await(() -> anybody.get("/api/v1/depth?symbol=" + market).status() == 200);
         user = anybody.newUser();
         other = anybody.newUser();

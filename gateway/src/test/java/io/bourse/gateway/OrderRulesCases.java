@@ -37,7 +37,8 @@ abstract class OrderRulesCases {
     private static String market(final Object... more) throws Exception {
         final String symbol = "R" + NUMBER.incrementAndGet() + "_QQQ";
         ok(exchange.operator().post("/api/v1/admin/markets", fields(fields("symbol", symbol, "base", "RRR", "quote", "QQQ",
-            "tick_size", "0.01", "step_size", "0.001", "max_quantity", "1000000", "max_price", "100000"), more)));
+            "tick_size", "0.01", "step_size", "0.001", "max_quantity", "1000000", "max_price", "100000", "price_range_bps", 0,
+            "price_band_bps", 0), more)));
         TestExchange.await(() -> anybody.get("/api/v1/depth?symbol=" + symbol).status() == 200);
         return symbol;
     }

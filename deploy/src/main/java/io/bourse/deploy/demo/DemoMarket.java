@@ -79,6 +79,7 @@ public record DemoMarket(
                 Map.entry("maker_fee_ppm", Integer.toString(MAKER_FEE_PPM)),
                 Map.entry("taker_fee_ppm", Integer.toString(TAKER_FEE_PPM)),
                 Map.entry("price_range_bps", Integer.toString(PRICE_RANGE_BASIS_POINTS)),
+                Map.entry("price_band_bps", "0"),
                 Map.entry("state", "TRADING")));
     }
 

@@ -48,11 +48,15 @@ public final class DemoSetup {
     /** Runs the setup on a production exchange, whose thresholds only two operators can raise. */
     public void runWith(final RestClient secondOperator) throws IOException, InterruptedException {
         new TreeMap<>(DemoMarket.ASSETS).forEach(new TwoOperators(client(OPERATOR), secondOperator)::listWithoutApprovals);
-        run();
+        run(Map.of("unsafe_without_price_protection", true));
     }
 
     /** Runs the setup and marks it as complete in the credentials. */
     public void run() throws IOException, InterruptedException {
+        run(Map.of());
+    }
+
+    private void run(final Map<String, Object> ofEachMarket) throws IOException, InterruptedException {
         final RestClient operator = client(OPERATOR);
         for (final Map.Entry<String, Integer> asset : new TreeMap<>(DemoMarket.ASSETS).entrySet()) {
             require(operator, "/api/v1/admin/assets", Map.of("symbol", asset.getKey(), "decimals", asset.getValue()));
@@ -60,6 +64,7 @@ public final class DemoSetup {
         for (final DemoMarket market : DemoMarket.all()) {
             final Map<String, Object> fields = new HashMap<>(market.definition());
             fields.putAll(Map.of("symbol", market.symbol(), "base", market.base(), "quote", market.quote()));
+            fields.putAll(ofEachMarket);
             require(operator, "/api/v1/admin/markets", fields);
         }
         for (final String name : USERS) {

@@ -46,6 +46,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A whole exchange in this JVM: one member, a database, Redis, market-data, persistence and a gateway. */
 public final class TestExchange implements AutoCloseable {
+    /** The request that lists a market whose orders may have any price. */
+    public static final String UNPROTECTED_MARKETS =
+        "/api/v1/admin/markets?price_range_bps=0&price_band_bps=0&unsafe_without_price_protection=true";
+
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final List<String> gatewayOptions = new ArrayList<>();
     private final List<String> assets = new ArrayList<>();
@@ -217,9 +221,9 @@ public final class TestExchange implements AutoCloseable {
         }
     }
 
-    /** Defines a market, named after its assets, with ticks of 0.01 and lots of 0.001, and returns its id. */
+    /** Defines a market, named after its assets, with ticks of 0.01, lots of 0.001 and no price limits, and returns its id. */
     public int defineMarket(final String base, final String quote) throws Exception {
-        return ok(operator.post("/api/v1/admin/markets", Map.of("symbol", base + "_" + quote, "base", base, "quote", quote,
+        return ok(operator.post(UNPROTECTED_MARKETS, Map.of("symbol", base + "_" + quote, "base", base, "quote", quote,
             "tick_size", "0.01", "step_size", "0.001"))).json().path("market_id").asInt();
     }
 

@@ -5,6 +5,7 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.Instrument;
+import io.bourse.gateway.business.listings.PriceProtection;
 import io.bourse.gateway.business.users.RefusedException;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
@@ -21,6 +22,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -95,11 +97,27 @@ final class ControlChecks {
             while (markets.next()) {
                 final String symbol = markets.getString("symbol");
                 if (!symbol.endsWith(Instrument.PERPETUAL_SUFFIX)) {
+                    checkProtection(symbol, markets.getInt("price_range_basis_points"),
+                        markets.getInt("price_band_basis_points"));
                     checkFees(registry, symbol, markets.getInt("instrument_id"));
                 }
             }
         } catch (final IOException | SQLException e) {
             report.check(false, WARNING, "markets", "they cannot be read", "try again on a host with a gateway");
+        }
+    }
+
+    private void checkProtection(final String symbol, final int rangeBasisPoints, final int bandBasisPoints) {
+        final List<String> mended = new ArrayList<>();
+        if (!PriceProtection.isGivenBy(rangeBasisPoints)) {
+            mended.add('"' + PriceProtection.RANGE + "\":" + PriceProtection.RANGE_BASIS_POINTS);
+        }
+        if (!PriceProtection.isGivenBy(bandBasisPoints)) {
+            mended.add('"' + PriceProtection.BAND + "\":" + PriceProtection.BAND_BASIS_POINTS);
+        }
+        if (!mended.isEmpty()) {
+            report.check(false, FAILURE, "markets", "one order can trade at any price in " + symbol,
+                "run " + Report.api("markets/" + symbol + "/rules", String.join(",", mended)));
         }
     }
 

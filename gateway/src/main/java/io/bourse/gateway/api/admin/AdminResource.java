@@ -10,6 +10,7 @@ import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.listings.ListingFields;
 import io.bourse.gateway.business.listings.MarketBounds;
+import io.bourse.gateway.business.listings.PriceProtection;
 import io.bourse.gateway.business.listings.SpotListing;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.trading.catalogue.Catalogue;
@@ -21,6 +22,7 @@ import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.marketdata.MarketFields;
+import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.ResultCode;
 import io.bourse.wire.PackedAscii;
@@ -66,7 +68,7 @@ public final class AdminResource {
                 Field.decimal("min_notional"), Field.decimal("max_notional"), Field.decimal("maker_fee_ppm"),
                 Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"), Field.integer("price_band_bps"),
                 Field.text("price_band_mode"), Field.decimal("reference_price"), Field.integer("reference_window_ms"),
-                Field.text("state")),
+                Field.text("state"), PriceProtection.waiver()),
             Route.delete("/api/v1/admin/markets/{symbol}", OPERATE, one(Changed.class, this::removeMarket)),
             Route.post("/api/v1/admin/markets/{symbol}/state", OPERATE, one(Changed.class, this::changeState),
                 Field.text("state")),
@@ -76,7 +78,7 @@ public final class AdminResource {
                 Field.decimal("max_quantity"), Field.decimal("min_notional"), Field.decimal("max_notional"),
                 Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"),
                 Field.integer("price_band_bps"), Field.text("price_band_mode"), Field.integer("reference_window_ms"),
-                Field.integer("interruption_ms"), Field.decimal("max_price")),
+                Field.integer("interruption_ms"), Field.decimal("max_price"), PriceProtection.waiver()),
             Route.post("/api/v1/admin/markets/{symbol}/reference-price", OPERATE, one(Changed.class, this::setReferencePrice),
                 Field.decimal("price")),
             Route.post("/api/v1/admin/markets/{symbol}/fees", OPERATE, one(Fees.class, this::setFees), Field.integer("fee_tier"),
@@ -94,6 +96,9 @@ public final class AdminResource {
         final Asset quote = catalogue.asset(parameters.required("quote"));
         SpotListing.checkSymbol(catalogue, symbol, base, quote);
         final OperatorRequests.InstrumentDefinition definition = SpotListing.definition(parameters, symbol, base, quote);
+        if (isProduction(cluster)) {
+            PriceProtection.require(parameters);
+        }
         final Outcome outcome = cluster.operator().defineInstrument(definition).join();
         if (outcome.code() == ResultCode.INVALID_DEFINITION) {
             final MarketBounds bounds =
@@ -137,6 +142,9 @@ public final class AdminResource {
                 rules.put(rule, ListingFields.rule(rule, parameters, instrument));
                 call.was(rule.field(), before.get(rule.field()));
             }
+        }
+        if (isProduction(cluster)) {
+            PriceProtection.require(parameters);
         }
         final long effectiveNs = effectiveNs(parameters);
         consents.changeRules(call, instrument, rules.getOrDefault(InstrumentRule.MAKER_FEE_PPM, 0L),
@@ -218,6 +226,11 @@ public final class AdminResource {
         final var state = cluster.stateHash().join();
         return new EngineState(String.format("%016x", state.stateHash()), state.eventSequence(), state.logPosition(),
             state.openOrderCount(), state.accountCount());
+    }
+
+    /** An exchange whose kind is not declared yet may become one. */
+    static boolean isProduction(final ClusterRequests cluster) {
+        return cluster.exchangeKind().join() != ExchangeKind.DEMO;
     }
 
     static Changed done(final Outcome outcome, final String status, final String symbol) {

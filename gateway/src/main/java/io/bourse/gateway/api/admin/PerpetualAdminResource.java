@@ -22,6 +22,7 @@ import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.listings.ListingFields;
 import io.bourse.gateway.business.listings.PerpetualListing;
+import io.bourse.gateway.business.listings.PriceProtection;
 import io.bourse.gateway.business.listings.SafeguardFields;
 import io.bourse.gateway.business.listings.TermFields;
 import io.bourse.gateway.business.users.Users;
@@ -104,6 +105,9 @@ public final class PerpetualAdminResource {
     private AdminResource.Changed list(final HttpCall call) {
         final PerpetualListing listing = listing(call.parameters());
         final PerpetualSafeguards safeguards = safeguards(call, listing);
+        if (AdminResource.isProduction(cluster)) {
+            PriceProtection.require(call.parameters());
+        }
         consents.listPerpetual(call);
         final Outcome outcome = awaitValid(futures.requests().list(listing.definition(), listing.terms(), safeguards));
         catalogue.awaitInstrument(outcome.instrumentId());

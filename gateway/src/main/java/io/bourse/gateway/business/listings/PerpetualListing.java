@@ -23,7 +23,7 @@ public record PerpetualListing(OperatorRequests.InstrumentDefinition definition,
         Field.decimal("step_size"), Field.decimal("price"), Field.integer("max_leverage"), Field.decimal("max_price"),
         Field.decimal("min_quantity"), Field.decimal("max_quantity"), Field.decimal("min_notional"),
         Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"),
-        Field.integer("price_band_bps"), Field.text("state"));
+        Field.integer("price_band_bps"), Field.text("state"), PriceProtection.waiver());
 
     /** The limits of the members, within which the proposal stays. */
     private static final long LOTS_MAX = 1L << 36;
@@ -56,8 +56,7 @@ public record PerpetualListing(OperatorRequests.InstrumentDefinition definition,
             throw TradingCode.OVERFLOW.error("With this max_price, max_open_interest must be 1 to " + lotsMax +
                 " times the step_size.");
         }
-        final int bandBasisPoints = parameters.text("price_band_bps") == null ? BAND_BASIS_POINTS :
-            ListingFields.bounded(parameters, "price_band_bps", PPM);
+        final int bandBasisPoints = PriceProtection.width(parameters, PriceProtection.BAND, BAND_BASIS_POINTS);
         final OperatorRequests.InstrumentDefinition definition = new OperatorRequests.InstrumentDefinition(
             symbol, base.assetId(), quote.assetId(), tick, lot, ListingFields.steps(parameters, "min_quantity", base, lot, 1),
             ListingFields.steps(parameters, "max_quantity", base, lot, Math.ceilDiv(interestLots, 4)), maxTicks,

@@ -11,7 +11,6 @@ import io.bourse.gateway.transport.request.TradingCode;
 import java.math.BigInteger;
 import java.util.Map;
 
-import static io.bourse.gateway.business.listings.ListingFields.BASIS_POINTS_MAX;
 import static io.bourse.gateway.business.listings.ListingFields.DURATION_MS_MAX;
 import static io.bourse.gateway.business.listings.ListingFields.PPM_MAX;
 import static io.bourse.gateway.business.listings.ListingFields.amount;
@@ -44,6 +43,7 @@ public final class SpotListing {
         final long priceMax = steps(parameters, "max_price", quote, tick, Math.min(Math.min(NO_LIMIT, Long.MAX_VALUE / tick),
             parameters.text("max_quantity") == null ? Math.max((long) Math.sqrt(worthMax), worthMax / quantityMax) :
                 worthMax / Math.max(1, quantityMax)));
+        final int bandBasisPoints = PriceProtection.width(parameters, PriceProtection.BAND, PriceProtection.BAND_BASIS_POINTS);
         final String maxNotional = quote.amountText(Long.MAX_VALUE / 4);
         return new OperatorRequests.InstrumentDefinition(symbol, base.assetId(), quote.assetId(), tick, lot,
             steps(parameters, "min_quantity", base, lot, 1),
@@ -53,9 +53,9 @@ public final class SpotListing {
             amount(parameters, "max_notional", maxNotional, quote),
             makerFeePpm(parameters),
             bounded(parameters, "taker_fee_ppm", PPM_MAX),
-            bounded(parameters, "price_range_bps", BASIS_POINTS_MAX),
+            PriceProtection.width(parameters, PriceProtection.RANGE, PriceProtection.RANGE_BASIS_POINTS),
             instrumentState(parameters.text("state", "TRADING")),
-            new OperatorRequests.PriceBand(bounded(parameters, "price_band_bps", BASIS_POINTS_MAX), isBandExpiring(parameters),
+            new OperatorRequests.PriceBand(bandBasisPoints, isBandExpiring(parameters),
                 steps(parameters, "reference_price", quote, tick, 0), parameters.text("reference_window_ms") == null ?
                     REFERENCE_WINDOW_MS : bounded(parameters, "reference_window_ms", DURATION_MS_MAX)));
     }
