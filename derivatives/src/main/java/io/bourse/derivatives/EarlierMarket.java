@@ -6,6 +6,7 @@ import io.bourse.engine.book.OrderBook;
 
 import static io.bourse.engine.RuleLevel.V0_11;
 import static io.bourse.engine.RuleLevel.V0_12;
+import static io.bourse.engine.RuleLevel.V0_13;
 
 /**
  * A market that overrides today's rules for its prices, its funding and its fund while the log of an earlier release is
@@ -23,6 +24,11 @@ final class EarlierMarket extends Market {
     void configure(final Terms newTerms, final Safeguards newSafeguards) {
         super.configure(newTerms, rules.since(V0_11) ? newSafeguards :
             Safeguards.standard(newTerms).with(Safeguard.INDEX_TOLERANCE_BASIS_POINTS, TOLERANCE_OF_0_10));
+    }
+
+    @Override
+    boolean awaits(final int source, final long keyId) {
+        return rules.since(V0_13) && super.awaits(source, keyId);
     }
 
     @Override

@@ -92,6 +92,27 @@ class Market {
         safeguards = newSafeguards;
     }
 
+    /** Whether a key may report a source. */
+    boolean admits(final int source, final long keyId) {
+        final long boundKeyId = safeguards.keyId(source);
+        return boundKeyId == Safeguards.ANY_KEY || boundKeyId == keyId || awaits(source, keyId);
+    }
+
+    boolean awaits(final int source, final long keyId) {
+        return safeguards.awaits(source, keyId);
+    }
+
+    /** Binds a source that awaits this key, also in the announced terms. */
+    void onReported(final int source, final long keyId) {
+        if (awaits(source, keyId)) {
+            safeguards = safeguards.offering(source, keyId);
+            if (announced != null) {
+                announced =
+                    new Announcement(announced.terms(), announced.safeguards().offering(source, keyId), announced.effectiveNs());
+            }
+        }
+    }
+
     OrderBook book() {
         return engine.book(instrument);
     }

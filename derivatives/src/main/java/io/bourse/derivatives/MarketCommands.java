@@ -142,8 +142,7 @@ final class MarketCommands {
         if (market.terms.weight(source) == 0) {
             return RejectReason.INVALID_SETTING;
         }
-        final long boundKeyId = market.safeguards.keyId(source);
-        if (boundKeyId != Safeguards.ANY_KEY && boundKeyId != keyId) {
+        if (!market.admits(source, keyId)) {
             return RejectReason.NOT_AUTHORISED;
         }
         if (priceTicks <= 0) {
@@ -155,6 +154,7 @@ final class MarketCommands {
         if (timeNs <= market.prices.sources.timesNs[source] || timeNs > engine.timestampNs()) {
             return RejectReason.INVALID_PRICE_TIME;
         }
+        market.onReported(source, keyId);
         market.prices.sources.ticks[source] = priceTicks;
         market.prices.sources.timesNs[source] = timeNs;
         return null;

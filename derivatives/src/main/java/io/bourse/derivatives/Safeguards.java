@@ -4,12 +4,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The value of each {@link Safeguard} of a perpetual, and the keys to which its sources are bound. It does not change. */
 public final class Safeguards {
     /** In place of the id of a key, this lets every feeder report a source. */
     public static final long ANY_KEY = 0;
+    /** In place of the id of a key, this gives a source to the first key that reports it and has no other one in the market. */
+    public static final long FIRST_KEY = -1;
 
     private final long[] values;
     private final long[] keyIds;
@@ -55,6 +58,16 @@ public final class Safeguards {
     /** A copy with one other value. */
     public Safeguards with(final Safeguard changed, final long value) {
         return new Safeguards(safeguard -> safeguard == changed ? value : get(safeguard), this::keyId);
+    }
+
+    /** Whether a source waits for its first key, and this one may become that. */
+    boolean awaits(final int source, final long keyId) {
+        return keyIds[source] == FIRST_KEY && keyId != ANY_KEY && LongStream.of(keyIds).noneMatch(id -> id == keyId);
+    }
+
+    /** A copy in which the source has the key, if it awaits it. */
+    Safeguards offering(final int source, final long keyId) {
+        return awaits(source, keyId) ? new Safeguards(this::get, each -> each == source ? keyId : keyIds[each]) : this;
     }
 
     long durationNs(final Safeguard safeguard) {

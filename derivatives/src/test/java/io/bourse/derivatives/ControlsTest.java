@@ -23,6 +23,26 @@ class ControlsTest {
     private final Desk desk = ProposedMarkets.open(RuleLevel.newest());
 
     @Test
+    void shouldGiveEachSourceToItsFirstKeyAndNoKeyTwoSources() {
+        final Safeguards open = new Safeguards(desk.market(1).controls().safeguards()::get, source -> Safeguards.FIRST_KEY);
+        ok(desk.change(1, desk.market(1).terms(), open, 0));
+        ok(desk.change(1, desk.market(1).terms(), open, desk.header.timestampNs + Desk.SECOND));
+        assertEquals(RejectReason.NOT_AUTHORISED, report(0, Safeguards.ANY_KEY));
+        assertEquals(RejectReason.INVALID_PRICE, desk.run(0, it -> desk.perpetuals.observe(it, 1, 0, 9, 0, it.timestampNs)));
+        ok(report(0, 7));
+        desk.pass(2 * Desk.SECOND);
+        desk.restart();
+        assertEquals(RejectReason.NOT_AUTHORISED, report(1, 7));
+        assertEquals(RejectReason.NOT_AUTHORISED, report(0, 8));
+        ok(report(1, 8));
+        ok(report(0, 7));
+    }
+
+    private RejectReason report(final int source, final long keyId) {
+        return desk.run(0, it -> desk.perpetuals.observe(it, 1, source, keyId, 100_00, it.timestampNs));
+    }
+
+    @Test
     void shouldPayNothingToAPairThatOpensBeforeADelisting() {
         desk.hold(1_800, 100_00);
         desk.index(88_00);

@@ -72,7 +72,7 @@ final class PayoutsTest {
 
     @Test
     void shouldUseUpAnApprovalOnlyWithThePayoutOfTheFund() throws Exception {
-        agree("admin/perpetuals?base=P&quote=EUR&tick_size=1&step_size=1&price=1000&brackets=0:10:50000&source_weights=1").ok();
+        agree("admin/perpetuals?base=P&quote=EUR&tick_size=1&step_size=1&price=1000&brackets=0:10:50000").ok();
         final String fund = "admin/perpetuals/P_EUR-PERP/fund?other_user_id=" + userId;
         final String payout = fund + "&amount=-30&idempotency_key=out";
         assertEquals("INSUFFICIENT_MARGIN", agree(payout).text("code"));

@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A value for every safeguard, and for up to 8 index sources the id of the only key that may report it, or 0 for any. */
+/**
+ * A value for every safeguard, and for up to 8 index sources the id of the only key that may report it. The id 0 stands for any
+ * key, and -1 for the first one that reports the source and has no other one.
+ */
 public record PerpetualSafeguards(Map<PerpetualSafeguard, Long> values, List<Long> keyIds) {
     /** Safeguards that bind no source to a key. The values are in the order of {@link PerpetualSafeguard}. */
     public static PerpetualSafeguards withoutKeys(final long[] values) {

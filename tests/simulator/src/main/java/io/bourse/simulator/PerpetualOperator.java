@@ -110,7 +110,7 @@ final class PerpetualOperator {
         values.put(PerpetualSafeguard.REOPEN_MS, 2_000L);
         values.put(PerpetualSafeguard.LIQUIDATION_WAIT_MS, 1_000L);
         values.put(PerpetualSafeguard.ISOLATED_ONLY, isIsolatedOnly ? 1L : 0L);
-        return new PerpetualSafeguards(values, List.of(KEY_ID));
+        return new PerpetualSafeguards(values, List.of(Safeguards.FIRST_KEY));
     }
 
     private void change(final long accountId, final MarginAction action, final int subjectId, final long value) {

@@ -45,6 +45,7 @@ final class ChaosFutures {
         random = new Random(seed);
         final Map<String, String> listing = new HashMap<>(MARKET.definition());
         listing.put("funding_hours", "1");
+        listing.put("unsafe_single_feeder", "true");
         postWithConsent("/api/v1/admin/perpetuals", listing);
         for (int i = 0; i < TRADERS; i++) {
             final RestClient trader = setup.addTrader("futures-" + i, Long.toString(MARGIN), 20);

@@ -65,7 +65,7 @@ public final class DoctorCommand implements Callable<Integer> {
             new ControlChecks(() -> ConfigOption.connect(ConfigOption.operator(host)), () -> Stores.of(host), report)
                 .run(Optional.of(HostRole.GATEWAY).filter(host::has).map(role -> host.file(role, "master-key-file")));
         }
-        new PerpetualChecks(report).run(() -> ConfigOption.operator(host).gatewayUrls());
+        new PerpetualChecks(report, false).run(() -> ConfigOption.operator(host).gatewayUrls());
         KeptItem.outsideBackupOfInstallation().stream().filter(item -> item.isOn(host)).forEach(item ->
             report.remind("keep", "no backup has " + item.title() + "; keep a copy from " + item.placeInInstallation()));
     }
@@ -83,10 +83,11 @@ public final class DoctorCommand implements Callable<Integer> {
         machine.checkMembers(folder);
         new ServiceChecks(report).run(folder);
         // A demo holds only play money.
-        if (!folder.identity().equals(Optional.of(Identity.DEMO))) {
+        final boolean isDemo = folder.identity().equals(Optional.of(Identity.DEMO));
+        if (!isDemo) {
             new ControlChecks(() -> RunFile.connect(folder), () -> Stores.of(folder), report).run(Optional.empty());
         }
-        new PerpetualChecks(report).run(() -> List.of(run.get().path("httpUrl").asString()));
+        new PerpetualChecks(report, isDemo).run(() -> List.of(run.get().path("httpUrl").asString()));
         KeptItem.outsideBackupOf(folder).forEach(item -> report.remind("keep", "no backup has " + item.title()));
     }
 }

@@ -2,15 +2,14 @@ package io.bourse.deploy.admin.doctor;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.process.HealthCheck;
+import io.bourse.gateway.business.listings.IndexQuorum;
 import io.bourse.schema.InstrumentState;
 import tools.jackson.databind.JsonNode;
 
 import java.io.UncheckedIOException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** Names the terms of perpetuals that the members accept, but under which a promise to customers does not hold. */
 final class PerpetualChecks {
@@ -22,9 +21,11 @@ final class PerpetualChecks {
     private static final int SAFE_PRICE_TICKS = 200;
 
     private final Report report;
+    private final boolean isDemo;
 
-    PerpetualChecks(final Report report) {
+    PerpetualChecks(final Report report, final boolean isDemo) {
         this.report = report;
+        this.isDemo = isDemo;
     }
 
     void run(final Supplier<List<String>> gatewayUrls) {
@@ -56,16 +57,13 @@ final class PerpetualChecks {
 
     private void checkIndex(final JsonNode market) {
         final JsonNode terms = market.path("terms");
-        final String[] weights = terms.path("source_weights").asString().split(",");
-        final String[] keys = terms.path("source_keys").asString("any").split(",");
-        final List<String> used = IntStream.range(0, weights.length).filter(i -> !"0".equals(weights[i]))
-            .mapToObj(i -> i < keys.length ? keys[i] : "any").toList();
-        final int quorum = terms.path("min_sources").asInt();
-        warnIf(used.size() < SAFE_SOURCES, market, "has fewer than three sources", "add some to source_weights");
-        warnIf(quorum < 2, market, "lets one source set the index", "set min_sources to 2 or more");
-        final boolean hasStrongKey = used.contains("any") || used.stream()
-            .anyMatch(key -> Collections.frequency(used, key) > Math.max(1, quorum / 2));
-        warnIf(hasStrongKey, market, "lets one feeder key set the index", "give each source a key of its own in source_keys");
+        final IndexQuorum quorum = IndexQuorum.of(name -> terms.path(name).asString("any"));
+        warnIf(quorum.keys().size() < SAFE_SOURCES, market, "has fewer than three sources", "add some to source_weights");
+        final String weights = quorum.keys().size() < 2 ? ",\"source_weights\":\"1,1,1\"" : "";
+        final String mended = (quorum.hasStrongKey() ? ",\"source_keys\":\"first\"" : "") +
+            (quorum.isOneSource() ? weights + ",\"min_sources\":2" : "");
+        failIf(quorum.isOneSource(), market, "lets one source set the index", mended);
+        failIf(quorum.hasStrongKey(), market, "lets one feeder key set the index", mended);
         warnIf(terms.path("index_tolerance_bps").asInt() > SAFE_TOLERANCE_BASIS_POINTS, market,
             "counts a source that is far from the others", "set index_tolerance_bps to 50");
         warnIf(terms.path("index_jump_bps").asInt() == 0, market, "lets a lone source jump", "set index_jump_bps to 1000");
@@ -91,6 +89,16 @@ final class PerpetualChecks {
             "set price_range_bps to 500");
         warnIf(market.path("price_band_bps").asInt() == 0, market, "trades at any price", "set price_band_bps to 1000");
         warnIf(market.path("min_notional").asDouble() == 0, market, "takes orders of any value", "set min_notional");
+    }
+
+    /** Each of the fields that mend the terms begins with a comma. */
+    private void failIf(final boolean isUnsafe, final JsonNode market, final String fact, final String fields) {
+        if (isUnsafe) {
+            final String symbol = market.path("symbol").asString();
+            report.check(false, isDemo ? Report.Level.WARNING : Report.Level.FAILURE, SUBJECT, symbol + ' ' + fact,
+                "start a feeder with its own key for each source, and run " +
+                    Report.api("perpetuals/" + symbol + "/terms", fields.substring(1)));
+        }
     }
 
     private void warnIf(final boolean isUnsafe, final JsonNode market, final String fact, final String advice) {

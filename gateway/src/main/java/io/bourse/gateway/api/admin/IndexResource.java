@@ -65,8 +65,8 @@ public final class IndexResource {
             call.request().remoteAddress());
         audit(new PriceSampler.Feed(actor, id, source, code), instrument, priceTicks, outcome.timestampNs(), parameters);
         if (code == ResultCode.NOT_AUTHORISED) {
-            throw TradingCode.NOT_AUTHORISED.error("The source_keys of this market bind the source " + source +
-                " to another key.");
+            throw TradingCode.NOT_AUTHORISED.error("The source " + source + " of this market belongs to another key, or " +
+                "this key has another source there. Give each source its own feeder, or change the source_keys.");
         }
         if (code == ResultCode.INVALID_SETTING) {
             throw TradingCode.INVALID_SETTING.error("The source " + source +

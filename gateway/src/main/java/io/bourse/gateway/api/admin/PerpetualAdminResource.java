@@ -20,6 +20,7 @@ import io.bourse.gateway.api.rest.FuturesResource;
 import io.bourse.gateway.api.rest.FuturesResponses;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.Consents;
+import io.bourse.gateway.business.listings.IndexQuorum;
 import io.bourse.gateway.business.listings.ListingFields;
 import io.bourse.gateway.business.listings.PerpetualListing;
 import io.bourse.gateway.business.listings.PriceProtection;
@@ -38,6 +39,7 @@ import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.persistence.query.Overview;
 import io.bourse.schema.ResultCode;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -98,8 +100,19 @@ public final class PerpetualAdminResource {
 
     private PerpetualSafeguards safeguards(final HttpCall call, final PerpetualListing listing) {
         final long notionalMax = listing.terms().values().get(PerpetualTerm.MAX_POSITION_NOTIONAL);
-        final PerpetualSafeguards standard = PerpetualSafeguards.withoutKeys(Safeguards.standard(notionalMax).values());
-        return SafeguardFields.read(call.parameters(), listing.instrument(), standard, users);
+        final long keyId = unnamedKeyId(call);
+        final PerpetualSafeguards standard = new PerpetualSafeguards(
+            PerpetualSafeguards.withoutKeys(Safeguards.standard(notionalMax).values()).values(),
+            Collections.nCopies(SOURCES_MAX, keyId));
+        return SafeguardFields.read(call.parameters(), listing.instrument(), standard, keyId, users);
+    }
+
+    private long unnamedKeyId(final HttpCall call) {
+        return needsSeveralKeys(call) ? Safeguards.FIRST_KEY : Safeguards.ANY_KEY;
+    }
+
+    private boolean needsSeveralKeys(final HttpCall call) {
+        return !IndexQuorum.isWaivedBy(call.parameters()) && AdminResource.isProduction(cluster);
     }
 
     private AdminResource.Changed list(final HttpCall call) {
@@ -107,6 +120,9 @@ public final class PerpetualAdminResource {
         final PerpetualSafeguards safeguards = safeguards(call, listing);
         if (AdminResource.isProduction(cluster)) {
             PriceProtection.require(call.parameters());
+        }
+        if (needsSeveralKeys(call)) {
+            IndexQuorum.of(TermFields.texts(listing.instrument(), listing.terms(), safeguards)::get).requireSeveralKeys();
         }
         consents.listPerpetual(call);
         final Outcome outcome = awaitValid(futures.requests().list(listing.definition(), listing.terms(), safeguards));
@@ -122,7 +138,11 @@ public final class PerpetualAdminResource {
         final ControlledPerpetual present = futures.controlled(instrument);
         final PerpetualTerms terms = TermFields.read(call.parameters(), instrument, present.market().terms());
         final PerpetualSafeguards safeguards =
-            SafeguardFields.read(call.parameters(), instrument, present.controls().safeguards(), users);
+            SafeguardFields.read(call.parameters(), instrument, present.controls().safeguards(), unnamedKeyId(call), users);
+        final IndexQuorum quorum = IndexQuorum.of(TermFields.texts(instrument, terms, safeguards)::get);
+        if (!quorum.equals(IndexQuorum.of(TermFields.texts(instrument, present)::get)) && needsSeveralKeys(call)) {
+            quorum.requireSeveralKeys();
+        }
         TermFields.texts(instrument, present).forEach((name, value) -> {
             if (call.parameters().text(name) != null) {
                 call.was(name, value);
