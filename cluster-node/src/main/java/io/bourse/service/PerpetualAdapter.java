@@ -60,11 +60,8 @@ final class PerpetualAdapter {
                 final int offset = it.offset() + ListPerpetualWithSafeguardsDecoder.definitionEncodingOffset();
                 perpetuals.list(header, definition(message, offset), terms(it.terms()), safeguards(it.safeguards()));
             }
-            case ChangePerpetualTermsDecoder.TEMPLATE_ID -> {
-                final var it = new ChangePerpetualTermsDecoder().wrapAndApplyHeader(message, 0, messageHeader);
-                perpetuals.changeTerms(header, it.instrumentId(),
-                    new Announcement(terms(it.terms()), safeguards(it.safeguards()), it.effectiveNs()));
-            }
+            case ChangePerpetualTermsDecoder.TEMPLATE_ID ->
+                changeTerms(header, new ChangePerpetualTermsDecoder().wrapAndApplyHeader(message, 0, messageHeader));
             case ObserveIndexWithKeyDecoder.TEMPLATE_ID -> {
                 final var it = new ObserveIndexWithKeyDecoder().wrapAndApplyHeader(message, 0, messageHeader);
                 perpetuals.observe(header, it.instrumentId(), it.source(), it.keyId(), it.priceTicks(), it.timeNs());
@@ -95,6 +92,21 @@ final class PerpetualAdapter {
                 perpetuals.scheduleDelistingAsAgreed(it.instrumentId(), it.timeNs(), it.priceTicks());
             case final Command.ShareDeficit it -> perpetuals.shareDeficitAsAgreed(it.instrumentId());
         };
+    }
+
+    /** A longer block ends with the terms and the safeguards that the sender has read. */
+    private void changeTerms(final CommandHeader header, final ChangePerpetualTermsDecoder it) {
+        final Announcement change = new Announcement(terms(it.terms()), safeguards(it.safeguards()), it.effectiveNs());
+        final int termsOffset = it.offset() + ChangePerpetualTermsDecoder.BLOCK_LENGTH;
+        final int safeguardsOffset = termsOffset + PerpetualTermsDecoder.ENCODED_LENGTH;
+        if (it.limit() >= safeguardsOffset + PerpetualSafeguardsDecoder.ENCODED_LENGTH &&
+            EarlierMessages.hasFormerTerms(engine.rules())) {
+            perpetuals.changeTerms(header, it.instrumentId(), change,
+                terms(new PerpetualTermsDecoder().wrap(it.buffer(), termsOffset)),
+                safeguards(new PerpetualSafeguardsDecoder().wrap(it.buffer(), safeguardsOffset)));
+        } else {
+            perpetuals.changeTerms(header, it.instrumentId(), change);
+        }
     }
 
     private void changeMargin(final CommandHeader header, final ChangeMarginDecoder it) {

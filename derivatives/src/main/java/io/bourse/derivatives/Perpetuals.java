@@ -82,6 +82,14 @@ public final class Perpetuals {
         control(header, instrumentId, market -> markets.change(market, change));
     }
 
+    /** The same if the market still has the terms and the safeguards from which the change was made, or else INVALID_STATE. */
+    public void changeTerms(
+        final CommandHeader header, final int instrumentId, final Announcement change, final Terms formerTerms,
+        final Safeguards formerSafeguards) {
+        control(header, instrumentId, market -> market.terms.isSameAs(formerTerms) &&
+            market.safeguards.isSameAs(formerSafeguards) ? markets.change(market, change) : RejectReason.INVALID_STATE);
+    }
+
     /** Forbids or allows fills that enlarge a position. */
     public void setReduceOnly(final CommandHeader header, final int instrumentId, final boolean isReduceOnly) {
         control(header, instrumentId, market -> markets.restrict(market, isReduceOnly));

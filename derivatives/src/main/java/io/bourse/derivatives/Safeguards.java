@@ -1,5 +1,6 @@
 package io.bourse.derivatives;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
@@ -68,6 +69,10 @@ public final class Safeguards {
     /** A copy in which the source has the key, if it awaits it. */
     Safeguards offering(final int source, final long keyId) {
         return awaits(source, keyId) ? new Safeguards(this::get, each -> each == source ? keyId : keyIds[each]) : this;
+    }
+
+    boolean isSameAs(final Safeguards other) {
+        return Arrays.equals(values, other.values) && Arrays.equals(keyIds, other.keyIds);
     }
 
     long durationNs(final Safeguard safeguard) {

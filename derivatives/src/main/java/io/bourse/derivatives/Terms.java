@@ -2,6 +2,7 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.RejectReason;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ToLongFunction;
@@ -68,6 +69,11 @@ public final class Terms {
     /** The leverage of an account that has not chosen one. */
     public int defaultLeverage() {
         return Math.min(DEFAULT_LEVERAGE, brackets[0].leverageMax);
+    }
+
+    boolean isSameAs(final Terms other) {
+        return Arrays.equals(values, other.values) && Arrays.equals(weights, other.weights) &&
+            Arrays.equals(brackets, other.brackets);
     }
 
     int bracketOf(final long notional) {

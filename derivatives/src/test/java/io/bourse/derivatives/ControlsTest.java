@@ -38,6 +38,18 @@ class ControlsTest {
         ok(report(0, 7));
     }
 
+    @Test
+    void shouldNotUndoAChangeThatTheSenderHasNotSeen() {
+        final Terms terms = desk.market(1).terms();
+        final Safeguards read = desk.market(1).controls().safeguards();
+        final Announcement change = new Announcement(terms, read.with(Safeguard.REOPEN_MS, 1), 0);
+        ok(desk.set(1, Safeguard.ISOLATED_ONLY, 1));
+        assertEquals(RejectReason.INVALID_STATE, desk.run(0, it -> desk.perpetuals.changeTerms(it, 1, change, terms, read)));
+        ok(desk.change(1, ProposedMarkets.terms(26_000), read, 0));
+        assertEquals(RejectReason.INVALID_STATE, desk.run(0, it -> desk.perpetuals.changeTerms(it, 1, change, terms, read)));
+        ok(desk.run(0, it -> desk.perpetuals.changeTerms(it, 1, change, ProposedMarkets.terms(26_000), read)));
+    }
+
     private RejectReason report(final int source, final long keyId) {
         return desk.run(0, it -> desk.perpetuals.observe(it, 1, source, keyId, 100_00, it.timestampNs));
     }

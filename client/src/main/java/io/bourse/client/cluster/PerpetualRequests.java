@@ -13,9 +13,12 @@ import io.bourse.schema.ChangePerpetualTermsEncoder;
 import io.bourse.schema.ControlPerpetualEncoder;
 import io.bourse.schema.DefineInstrumentEncoder;
 import io.bourse.schema.ListPerpetualWithSafeguardsEncoder;
+import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.ObserveIndexWithKeyEncoder;
 import io.bourse.schema.PayFundEncoder;
 import io.bourse.schema.PerpetualAction;
+import io.bourse.schema.PerpetualSafeguardsEncoder;
+import io.bourse.schema.PerpetualTermsEncoder;
 import io.bourse.schema.QueryAtRiskEncoder;
 import io.bourse.schema.QueryPerpetualEncoder;
 import io.bourse.schema.QueryPositionsEncoder;
@@ -50,11 +53,29 @@ public final class PerpetualRequests {
     /** Replaces the terms at their time, or at once if that has passed. It cancels an earlier announcement. */
     public CompletableFuture<Outcome> changeTerms(final int instrumentId, final PerpetualControls.Change change) {
         return requests.command(OPERATOR, ChangePerpetualTermsEncoder.BLOCK_LENGTH,
-            new ChangePerpetualTermsEncoder()::wrapAndApplyHeader, message -> {
-                change.terms().encode(message.terms());
-                change.safeguards().encode(message.safeguards());
-                message.effectiveNs(change.effectiveNs()).instrumentId(instrumentId);
-            });
+            new ChangePerpetualTermsEncoder()::wrapAndApplyHeader, message -> encode(instrumentId, change, message));
+    }
+
+    /** The same, unless the terms or the safeguards have changed since they were read. The outcome is then INVALID_STATE. */
+    public CompletableFuture<Outcome> changeTerms(
+        final int instrumentId, final PerpetualControls.Change change, final ControlledPerpetual read) {
+        final int blockLength = ChangePerpetualTermsEncoder.BLOCK_LENGTH + PerpetualTermsEncoder.ENCODED_LENGTH +
+            PerpetualSafeguardsEncoder.ENCODED_LENGTH;
+        return requests.command(OPERATOR, blockLength, new ChangePerpetualTermsEncoder()::wrapAndApplyHeader, message -> {
+            encode(instrumentId, change, message);
+            new MessageHeaderEncoder().wrap(message.buffer(), message.offset() - MessageHeaderEncoder.ENCODED_LENGTH)
+                .blockLength(blockLength);
+            read.market().terms().encode(new PerpetualTermsEncoder().wrap(message.buffer(), message.limit()));
+            read.controls().safeguards().encode(
+                new PerpetualSafeguardsEncoder().wrap(message.buffer(), message.limit() + PerpetualTermsEncoder.ENCODED_LENGTH));
+        });
+    }
+
+    private static void encode(
+        final int instrumentId, final PerpetualControls.Change change, final ChangePerpetualTermsEncoder message) {
+        change.terms().encode(message.terms());
+        change.safeguards().encode(message.safeguards());
+        message.effectiveNs(change.effectiveNs()).instrumentId(instrumentId);
     }
 
     /** Records the price of an index source, from 0 to 7, at a time in ns since the epoch, with the id of the feeder's key. */

@@ -98,9 +98,14 @@ final class PerpetualOperator {
     Runnable restrict() {
         final int id = Market.PERPETUAL.id();
         final Consumer<Boolean> restriction = scheduler.chance(0.5) ? isOn -> controls.setReduceOnly(id, isOn) :
-            isOn -> controls.changeTerms(id, new PerpetualControls.Change(terms, safeguards(isOn), host.timeNs() + INTERVAL_NS));
+            isOn -> announce(new PerpetualControls.Change(terms, safeguards(isOn), host.timeNs() + INTERVAL_NS));
         host.threads().start(() -> restriction.accept(true));
         return () -> host.threads().start(() -> restriction.accept(false));
+    }
+
+    private void announce(final PerpetualControls.Change change) {
+        final int id = Market.PERPETUAL.id();
+        controls.controlled(id).thenAccept(present -> controls.changeTerms(id, change, present));
     }
 
     /** The waits are short, so that a jump of a few seconds reaches the fund and deleveraging. */

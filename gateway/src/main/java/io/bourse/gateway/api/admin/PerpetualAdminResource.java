@@ -55,6 +55,8 @@ import static io.bourse.gateway.transport.identity.Access.OPERATE;
 public final class PerpetualAdminResource {
     private static final String PATH = "/api/v1/admin/perpetuals";
     private static final int SOURCES_MAX = 8;
+    /** How often a change of terms begins again because another one has come first. */
+    private static final int RACES_MAX = 5;
 
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
@@ -133,9 +135,27 @@ public final class PerpetualAdminResource {
     /** New terms can liquidate open positions, so strict controls ask for consent. */
     private Done setTerms(final HttpCall call) {
         final Instrument instrument = futures.instrument(call.parameters().required("symbol"));
-        final long effectiveNs = ListingFields.effectiveNs(call.parameters());
         futures.forget(instrument);
         final ControlledPerpetual present = futures.controlled(instrument);
+        final PerpetualControls.Change change = change(call, instrument, present);
+        TermFields.texts(instrument, present).forEach((name, value) -> {
+            if (call.parameters().text(name) != null) {
+                call.was(name, value);
+            }
+        });
+        consents.changePerpetual(call);
+        final int id = instrument.instrumentId();
+        CompletableFuture<Outcome> sent = futures.requests().changeTerms(id, change, present);
+        for (int i = 0; i < RACES_MAX && sent.join().code() == ResultCode.INVALID_STATE; i++) {
+            final ControlledPerpetual newer = futures.requests().controlled(id).join();
+            sent = futures.requests().changeTerms(id, change(call, instrument, newer), newer);
+        }
+        final Outcome outcome = awaitValid(sent);
+        futures.forget(instrument);
+        return new Done(change.effectiveNs() > outcome.timestampNs() ? "Announced Terms" : "Set Terms");
+    }
+
+    private PerpetualControls.Change change(final HttpCall call, final Instrument instrument, final ControlledPerpetual present) {
         final PerpetualTerms terms = TermFields.read(call.parameters(), instrument, present.market().terms());
         final PerpetualSafeguards safeguards =
             SafeguardFields.read(call.parameters(), instrument, present.controls().safeguards(), unnamedKeyId(call), users);
@@ -143,16 +163,7 @@ public final class PerpetualAdminResource {
         if (!quorum.equals(IndexQuorum.of(TermFields.texts(instrument, present)::get)) && needsSeveralKeys(call)) {
             quorum.requireSeveralKeys();
         }
-        TermFields.texts(instrument, present).forEach((name, value) -> {
-            if (call.parameters().text(name) != null) {
-                call.was(name, value);
-            }
-        });
-        consents.changePerpetual(call);
-        final PerpetualControls.Change change = new PerpetualControls.Change(terms, safeguards, effectiveNs);
-        final Outcome outcome = awaitValid(futures.requests().changeTerms(instrument.instrumentId(), change));
-        futures.forget(instrument);
-        return new Done(effectiveNs > outcome.timestampNs() ? "Announced Terms" : "Set Terms");
+        return new PerpetualControls.Change(terms, safeguards, ListingFields.effectiveNs(call.parameters()));
     }
 
     private Done payFund(final HttpCall call) {
