@@ -39,6 +39,11 @@ final class EarlierRules {
             }
 
             @Override
+            boolean preventsSelfTrades() {
+                return rules.since(V0_13) && super.preventsSelfTrades();
+            }
+
+            @Override
             boolean hasRoomForPayments() {
                 return !rules.since(V0_10) || super.hasRoomForPayments();
             }

@@ -132,6 +132,11 @@ class Owners {
         return engine.exchangeKind() == ExchangeKind.REAL;
     }
 
+    /** Whether a new account does. */
+    boolean preventsSelfTrades() {
+        return isReal();
+    }
+
     boolean isDemo() {
         return engine.exchangeKind() == ExchangeKind.DEMO;
     }

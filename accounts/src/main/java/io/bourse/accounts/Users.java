@@ -10,6 +10,7 @@ import io.bourse.accounts.data.UserRows.User;
 import io.bourse.engine.AccountBlock;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.SelfTradePrevention;
 
 import java.util.List;
 import java.util.UUID;
@@ -50,8 +51,7 @@ final class Users {
         }
         if (it.role().equals(User.TRADER)) {
             owners.requireRoom();
-            Refused.requireDone(
-                funds.createAccount(it.userId().getMostSignificantBits(), it.userId().getLeastSignificantBits(), 0));
+            openAccount(it.userId(), 0, funds);
         }
         rows.put(new User(it.userId(), it.username(), it.usernameKey(), it.passwordHash(), funds.result().subjectId, it.role(),
             it.isDemo(), rows.now(), 0, null, null));
@@ -88,8 +88,7 @@ final class Users {
         }
         requireNew(it.userId());
         owners.requireRoom(master);
-        Refused.requireDone(
-            funds.createAccount(it.userId().getMostSignificantBits(), it.userId().getLeastSignificantBits(), master.accountId()));
+        openAccount(it.userId(), master.accountId(), funds);
         rows.put(new User(it.userId(), null, null, null, funds.result().subjectId, User.TRADER, false, rows.now(), 0,
             it.masterUserId(), it.name()));
     }
@@ -167,6 +166,15 @@ final class Users {
             rows.put(new Row.Erasure(user.userId(), rows.now()));
             rows.put(new User(user.userId(), null, null, null, user.accountId(), user.role(), user.demo(), user.created(),
                 user.sessionEpoch() + 1, user.masterUserId(), user == master ? null : "erased " + user.accountId()));
+        }
+    }
+
+    /** The account is the subject of the result. */
+    private void openAccount(final UUID userId, final long masterAccountId, final Funds funds) {
+        Refused.requireDone(
+            funds.createAccount(userId.getMostSignificantBits(), userId.getLeastSignificantBits(), masterAccountId));
+        if (owners.preventsSelfTrades()) {
+            Refused.requireDone(funds.setSelfTradePrevention(funds.result().subjectId, SelfTradePrevention.EXPIRE_MAKER));
         }
     }
 

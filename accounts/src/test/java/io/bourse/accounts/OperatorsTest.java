@@ -6,6 +6,7 @@ import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.RuleLevel;
+import io.bourse.engine.SelfTradePrevention;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,18 @@ class OperatorsTest {
         upgraded.engine.raiseRuleLevel(RuleLevel.V0_10);
         upgraded.run(new Command.Open());
         assertEquals(List.of(), upgraded.find(Index.CONTROLS));
+    }
+
+    @Test
+    void shouldPreventSelfTradesOnlyInNewAccounts() {
+        final Bench upgraded = new Bench(RuleLevel.V0_12);
+        upgraded.run(new Command.Open());
+        final UUID earlier = upgraded.user(1, Row.User.TRADER);
+        upgraded.engine.raiseRuleLevel(RuleLevel.V0_13);
+        upgraded.user(2, Row.User.TRADER);
+        assertEquals("OK", upgraded.run(new Command.CreateSubAccount(earlier, id("sub"), "sub")));
+        assertEquals(List.of(SelfTradePrevention.NONE, SelfTradePrevention.EXPIRE_MAKER, SelfTradePrevention.EXPIRE_MAKER),
+            Stream.of(1, 2, 3).map(accountId -> upgraded.engine.account(accountId).selfTradePrevention()).toList());
     }
 
     @Test

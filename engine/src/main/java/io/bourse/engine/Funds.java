@@ -66,6 +66,11 @@ public final class Funds {
         return accountCommands.create(externalIdHigh, externalIdLow, masterAccountId, cycle.result);
     }
 
+    /** Sets the mode of an account's orders that name none. */
+    public RejectReason setSelfTradePrevention(final long accountId, final SelfTradePrevention mode) {
+        return accountCommands.setSelfTradePrevention(accountId, mode.code(), cycle.result);
+    }
+
     /**
      * Opens the account that holds the money of a product. The caller checks the limit. No request can name its external id, 0.
      */

@@ -220,7 +220,7 @@ public final class Wiring {
     public CompatibleApi compatibleApi(final AccountEvents events) {
         final RateLimits limits = new RateLimits(RequestWeights.WEIGHT_MAX, OrderCounts.MAX_10S);
         return new CompatibleApi(workers, authenticator, limits, List.of(
-            new MarketEndpoints(catalogue, marketData, storedOrders, history, publicBars)::addTo,
+            new MarketEndpoints(catalogue, marketData, storedOrders, history, publicBars, isDemo)::addTo,
             new TickerEndpoints(catalogue, marketData, publicBars)::addTo,
             new AccountEndpoints(cluster, catalogue, registry, history, authenticator, readYourWrites)::addTo,
             new CapitalEndpoints(catalogue, registry, custody)::addTo,

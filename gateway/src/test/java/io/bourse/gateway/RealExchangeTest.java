@@ -157,6 +157,98 @@ class RealExchangeTest {
     }
 
     @Test
+    void shouldNotSellAtAnyPriceInAMarketWithTheFewestFields() throws Exception {
+        final String market = list("FEW", 8, "0.001", "");
+        final RestClient buyer = trader("SUM");
+        final RestClient seller = trader("FEW");
+        ok(order(buyer, market, "side=BUY&price=150&quantity=1"));
+        ok(order(buyer, market, "side=BUY&price=0.01&quantity=99"));
+        assertEquals("1", ok(order(seller, market, "side=SELL&type=MARKET&quantity=100")).text("executed_quantity"));
+        assertEquals("0", ok(order(seller, market, "side=SELL&type=MARKET&quantity=99")).text("executed_quantity"));
+        assertEquals("PRICE_OUTSIDE_BAND", order(seller, market, "side=SELL&price=0.01&quantity=99").text("code"));
+
+        for (final String lifted : List.of("price_range_bps=0", "price_band_bps=0", "price_range_bps=10000")) {
+            final String rules = ADMIN + "/markets/" + market + "/rules?" + lifted;
+            refused(400, "INVALID_DEFINITION",
+                first.post(ADMIN + "/markets?symbol=ANY&base=FEW&quote=SUM&tick_size=1&step_size=1&" + lifted, Map.of()));
+            refused(400, "INVALID_DEFINITION", first.post(rules, Map.of()));
+            ok(first.post(rules, Map.of("unsafe_without_price_protection", true)));
+        }
+    }
+
+    @Test
+    void shouldLetTheBuyerOfOneShareOwnIt() throws Exception {
+        final String market = list("SHARE", 0, "1", "&taker_fee_ppm=1000");
+        final RestClient buyer = trader("SUM");
+        ok(order(trader("SHARE"), market, "side=SELL&price=100&quantity=1"));
+        assertEquals("INSUFFICIENT_BALANCE", order(buyer, market, "side=BUY&price=1000&quantity=1").text("code"));
+        ok(order(buyer, market, "side=BUY&price=100&quantity=1"));
+        assertEquals(Set.of("1", "899.9"),
+            Set.copyOf(ok(buyer.get("/api/v1/user/balances")).json().findValuesAsString("available")));
+    }
+
+    @Test
+    void shouldFillAnOrderOnceThatIsSentAgainToAnotherGateway() throws Exception {
+        final String market = list("AGAIN", 8, "0.001", "");
+        final RestClient buyer = trader("SUM");
+        final RestClient there = anybody.signedBy(buyer.apiKey(), buyer.apiSecret());
+        final String buy = "side=BUY&price=100&quantity=1&client_order_id=a";
+        ok(order(trader("AGAIN"), market, "side=SELL&price=100&quantity=10"));
+        refused(422, "INSUFFICIENT_BALANCE", order(buyer, market, buy.replace("quantity=1", "quantity=11")));
+        final String orderId = ok(order(buyer, market, buy)).text("order_id");
+        final Response retry = order(there, market, buy);
+        refused(409, "ALREADY_RECEIVED", retry);
+        assertTrue(retry.body().contains("order " + orderId), retry.body());
+
+        final Map<String, String> same = Map.of("side", "BUY", "price", "100", "quantity", "1", "client_order_id", "a");
+        assertEquals(List.of("ALREADY_RECEIVED"), ok(there.post("/api/v1/orders",
+            Map.of("market", market, "orders", List.of(same)))).json().findValuesAsString("code"));
+        assertEquals("FILLED", ok(order(there, market, buy.replace("quantity=1", "quantity=2"))).text("order_status"));
+        assertEquals(2, ok(buyer.get("/api/v1/orders?status=all")).json().size());
+    }
+
+    @Test
+    void shouldNotLetANewCustomerTradeWithItself() throws Exception {
+        final String market = list("OWN", 8, "0.001", "");
+        final RestClient user = trader("OWN", "SUM");
+        ok(order(user, market, "side=SELL&price=100&quantity=1"));
+        assertEquals("0", ok(order(user, market, "side=BUY&price=100&quantity=1")).text("executed_quantity"));
+        assertEquals("1", ok(order(user, market, "side=SELL&price=100&quantity=1&stp_mode=NONE")).text("executed_quantity"));
+    }
+
+    @Test
+    void shouldNotLetOneFeederKeyReportAQuorum() {
+        final String listing = ADMIN + "/perpetuals?base=BTC&quote=SUM&tick_size=0.01&step_size=0.1&price=100";
+        final String terms = ADMIN + "/perpetuals/BTC_SUM-PERP/terms?";
+        final RestClient stolen = service(Users.Scope.INDEX);
+        final RestClient honest = service(Users.Scope.INDEX);
+        final List<String> unsafe = List.of("source_keys=any", "min_sources=1", "source_weights=1&min_sources=1",
+            "source_keys=" + stolen.apiKey() + "," + stolen.apiKey());
+        unsafe.forEach(each -> refused(400, "INVALID_SETTING", first.post(listing + "&" + each, Map.of())));
+        agree(listing);
+        unsafe.forEach(each -> refused(400, "INVALID_SETTING", first.post(terms + each, Map.of())));
+
+        ok(report(stolen, 1));
+        assertEquals("NOT_AUTHORISED", report(stolen, 2).text("code"));
+        assertEquals("NOT_AUTHORISED", report(honest, 1).text("code"));
+        ok(report(honest, 2));
+        agree(terms + "reopen_ms=9000");
+        assertEquals("NOT_AUTHORISED", report(stolen, 3).text("code"));
+        agree(terms + "source_keys=any&unsafe_single_feeder=true");
+        ok(report(stolen, 3));
+        agree(terms + "source_keys=first");
+        ok(report(honest, 1));
+        assertEquals("NOT_AUTHORISED", report(honest, 2).text("code"));
+
+        final List<String> changes = List.of(terms + "isolated_only=true", terms + "index_jump_bps=900");
+        changes.forEach(each -> refused(409, "APPROVAL_NEEDED", first.post(each, Map.of())));
+        changes.stream().map(each -> CompletableFuture.supplyAsync(() -> second.post(each, Map.of()), Thread::startVirtualThread))
+            .toList().forEach(response -> ok(response.join()));
+        final JsonNode both = ok(anybody.get("/api/v1/perpetuals")).json().at("/0/terms");
+        assertEquals("true 900", both.get("isolated_only").asString() + " " + both.get("index_jump_bps").asString());
+    }
+
+    @Test
     void shouldTurnTheControlsOffOnlyWithASecondOperator() {
         final String off = ADMIN + "/controls?is_strict=false";
         assertEquals("true", ok(first.get(ADMIN + "/controls")).text("is_strict"));
@@ -236,6 +328,43 @@ class RealExchangeTest {
         refused(400, "PASSWORD_NEEDED", session.delete(added));
         ok(session.send("DELETE", added, Json.text(confirmed)));
         refused(400, "PASSWORD_NEEDED", session.delete("/api/v1/user/mail"));
+    }
+
+    /** Lists a new asset against SUM with the fewest fields and these. */
+    private static String list(final String base, final int decimals, final String step, final String more) throws Exception {
+        final String market = base + "_SUM";
+        ok(first.post(ADMIN + "/assets", Map.of("symbol", base, "decimals", decimals)));
+        ok(first.post(ADMIN + "/markets?quote=SUM&tick_size=0.01" + more,
+            Map.of("symbol", market, "base", base, "step_size", step)));
+        TestExchange.await(() -> elsewhere.get("/api/v1/depth?symbol=" + market).isOk());
+        return market;
+    }
+
+    /** A new user with 1,000 of each asset, which two operators credit unless one may. */
+    private static RestClient trader(final String... assets) {
+        final RestClient user = elsewhere.newUser();
+        for (final String asset : assets) {
+            final String deposit = ADMIN + "/users/" + user.userId() + "/deposit?quantity=1000&asset=" + asset + "&reference=" +
+                UUID.randomUUID();
+            if (!first.post(deposit, Map.of()).isOk()) {
+                ok(second.post(deposit, Map.of()));
+            }
+        }
+        return user;
+    }
+
+    private static void agree(final String request) {
+        refused(409, "APPROVAL_NEEDED", first.post(request, Map.of()));
+        ok(second.post(request, Map.of()));
+    }
+
+    private static Response order(final RestClient user, final String market, final String fields) {
+        return user.post("/api/v1/order?" + fields, Map.of("market", market));
+    }
+
+    private static Response report(final RestClient feeder, final int source) {
+        return feeder.post(ADMIN + "/index?market=BTC_SUM-PERP&price=100",
+            Map.of("source", source, "timestamp", System.currentTimeMillis() - 1));
     }
 
     private static String signUp(final String name) {

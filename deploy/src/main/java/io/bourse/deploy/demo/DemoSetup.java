@@ -49,6 +49,13 @@ public final class DemoSetup {
     public void runWith(final RestClient secondOperator) throws IOException, InterruptedException {
         new TreeMap<>(DemoMarket.ASSETS).forEach(new TwoOperators(client(OPERATOR), secondOperator)::listWithoutApprovals);
         run(Map.of("unsafe_without_price_protection", true));
+        USERS.forEach(name -> allowSelfTrades(client(name)));
+    }
+
+    /** Lets a user of a production exchange trade with itself, as one of a demo can, and returns it. */
+    public static RestClient allowSelfTrades(final RestClient user) {
+        user.post("/api/v1/user/self-trade-prevention", Map.of("stp_mode", "NONE")).ok();
+        return user;
     }
 
     /** Runs the setup and marks it as complete in the credentials. */

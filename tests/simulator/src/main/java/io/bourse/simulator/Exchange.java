@@ -278,7 +278,10 @@ public final class Exchange {
             done(operator.deposit(accountId, assetId, DEPOSIT, JdkCalls.randomUUID()));
         }
         final SelfTradePrevention prevention = scheduler.pick(DEFAULT_PREVENTIONS);
-        done(operator.setSelfTradePrevention(accountId, prevention));
+        // A new account has this mode already.
+        if (prevention != SelfTradePrevention.EXPIRE_MAKER) {
+            done(operator.setSelfTradePrevention(accountId, prevention));
+        }
         perpetual.fund(accountId);
         return new Customer(accountId, key.apiKey(), key.apiSecret(), DEPOSIT, prevention);
     }

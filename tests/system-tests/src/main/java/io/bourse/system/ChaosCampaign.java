@@ -156,7 +156,7 @@ final class ChaosCampaign {
         final Load load = plan.load();
         final List<RestClient> users = new ArrayList<>();
         for (int i = 0; i < load.traders() + load.binaryTraders(); i++) {
-            users.add(RestClient.anonymous(exchange.gatewayUrl("g1")).newUser());
+            users.add(DemoSetup.allowSelfTrades(RestClient.anonymous(exchange.gatewayUrl("g1")).newUser()));
         }
         final Map<String, Long> accounts = new HashMap<>();
         Await.until("the accounts of all traders in PostgreSQL", PATIENCE, () -> {

@@ -70,7 +70,7 @@ final class RecoveryUsers {
         final var second = RestClient.JSON.readTree(secondFile.toFile());
         setup.runWith(anonymous.signedBy(second.path("api_key").asString(), second.path("api_secret").asString()));
         for (int i = 0; i < TRADER_COUNT; i++) {
-            final RestClient trader = anonymous.newUser();
+            final RestClient trader = DemoSetup.allowSelfTrades(anonymous.newUser());
             Map.of("SOL", "500000", "USDC", "50000000").forEach((asset, quantity) -> setup.client(DemoSetup.OPERATOR).post(
                 "/api/v1/admin/users/" + trader.userId() + "/deposit",
                 Map.of("asset", asset, "quantity", quantity, "reference", trader.userId())).ok());

@@ -42,15 +42,17 @@ public final class MarketEndpoints {
     private final StoredOrders storedOrders;
     private final History history;
     private final PublicBars publicBars;
+    private final boolean isDemo;
 
     public MarketEndpoints(
         final Catalogue catalogue, final MarketDataView marketData, final StoredOrders storedOrders, final History history,
-        final PublicBars publicBars) {
+        final PublicBars publicBars, final boolean isDemo) {
         this.catalogue = catalogue;
         this.marketData = marketData;
         this.storedOrders = storedOrders;
         this.history = history;
         this.publicBars = publicBars;
+        this.isDemo = isDemo;
     }
 
     public void addTo(final Map<String, Endpoint> endpoints) {
@@ -95,7 +97,7 @@ public final class MarketEndpoints {
             "symbols", instruments.stream().map(instrument -> market(instrument, showsSets)).toList()));
     }
 
-    private static Map<String, Object> market(final Instrument instrument, final boolean showsPermissionSets) {
+    private Map<String, Object> market(final Instrument instrument, final boolean showsPermissionSets) {
         final int baseDecimals = instrument.base().decimals();
         final int quoteDecimals = instrument.quote().decimals();
         return Json.object(
@@ -111,7 +113,7 @@ public final class MarketEndpoints {
             "isSpotTradingAllowed", true, "isMarginTradingAllowed", false,
             "filters", filters(instrument, OPEN_ORDERS_MAX),
             "permissions", List.of("SPOT"), "permissionSets", showsPermissionSets ? List.of(List.of("SPOT")) : List.of(),
-            "defaultSelfTradePreventionMode", "NONE",
+            "defaultSelfTradePreventionMode", isDemo ? "NONE" : "EXPIRE_MAKER",
             "allowedSelfTradePreventionModes",
             List.of("NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"));
     }
