@@ -150,6 +150,11 @@ final class EarlierRules {
             List<Row.Proposal> proposedRejections(final long withdrawalId) {
                 return rules.since(V0_11) ? super.proposedRejections(withdrawalId) : List.of();
             }
+
+            @Override
+            void markCancelled(final long withdrawalId) {
+                runFrom(V0_13, () -> super.markCancelled(withdrawalId));
+            }
         };
     }
 

@@ -81,14 +81,7 @@ class Settlements {
     Result.Finishing reject(final Command.Reject it, final Funds funds) {
         Refused.require(it.reason().length() <= Rejection.REASON_LENGTH_MAX, RejectReason.MALFORMED);
         Refused.require(funds.accountOfPending(it.withdrawalId()) != null, RejectReason.UNKNOWN_WITHDRAWAL);
-        final Target target = target(it.withdrawalId());
-        if (target != null) {
-            final List<Rejection> earlier = rows.list(Rejection.class, Index.REJECTION.path(target.userId()));
-            if (earlier.size() >= Rejection.PER_USER_MAX) {
-                rows.remove(earlier.getFirst());
-            }
-            rows.put(new Rejection(target.userId(), it.withdrawalId(), it.reason(), rows.now()));
-        }
+        keepReason(it.withdrawalId(), it.reason());
         return finish(it.finish(), funds);
     }
 
@@ -102,6 +95,22 @@ class Settlements {
         final Row.Restore restore = rows.last(Row.Restore.class, Index.RESTORE);
         Refused.require(restore == null || it.withdrawalId() > restore.skippedId(), Refusal.NOT_CANCELLABLE);
         end(it.withdrawalId(), PaymentStep.RETRACT, null, funds);
+        markCancelled(it.withdrawalId());
+    }
+
+    void markCancelled(final long withdrawalId) {
+        keepReason(withdrawalId, Rejection.BY_OWNER);
+    }
+
+    private void keepReason(final long withdrawalId, final String reason) {
+        final Target target = target(withdrawalId);
+        if (target != null) {
+            final List<Rejection> earlier = rows.list(Rejection.class, Index.REJECTION.path(target.userId()));
+            if (earlier.size() >= Rejection.PER_USER_MAX) {
+                rows.remove(earlier.getFirst());
+            }
+            rows.put(new Rejection(target.userId(), withdrawalId, reason, rows.now()));
+        }
     }
 
     private void end(final long withdrawalId, final PaymentStep step, final String transactionId, final Funds funds) {

@@ -239,6 +239,8 @@ public interface PaymentRows {
         public static final int REASON_LENGTH_MAX = 200;
         /** Time for which the user can read it. */
         public static final Duration LIFE = Duration.ofDays(90);
+        /** In place of the reason if the owner has cancelled it. No request can have an empty text. */
+        public static final String BY_OWNER = "";
 
         @Override
         public List<byte[]> paths() {

@@ -65,8 +65,12 @@ public final class NetworkResource {
         final Map<Long, String> reasons = registry
             .list(Row.Rejection.class, Index.REJECTION.path(call.principal().user().userId())).stream()
             .collect(Collectors.toMap(Row.Rejection::withdrawalId, Row.Rejection::reason));
-        return rows.stream().map(row -> new OwnPayout(Payout.of(asset(row.asset()), row), row.isCancellable(),
-            row.status() == PaymentState.REJECTED ? reasons.get(row.withdrawalId()) : null)).toList();
+        return rows.stream().map(row -> {
+            final String reason = row.status() == PaymentState.REJECTED ? reasons.get(row.withdrawalId()) : null;
+            final boolean isCancelled = Row.Rejection.BY_OWNER.equals(reason);
+            return new OwnPayout(Payout.of(asset(row.asset()), row), row.isCancellable(), isCancelled,
+                isCancelled ? null : reason);
+        }).toList();
     }
 
     private Finished cancel(final HttpCall call) {
@@ -112,6 +116,6 @@ public final class NetworkResource {
     record Address(String asset, String network, String address) {
     }
 
-    record OwnPayout(@JsonUnwrapped Payout payout, boolean isCancellable, @OrMissing String reason) {
+    record OwnPayout(@JsonUnwrapped Payout payout, boolean isCancellable, boolean isCancelled, @OrMissing String reason) {
     }
 }

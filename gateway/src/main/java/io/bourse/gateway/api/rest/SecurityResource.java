@@ -45,6 +45,8 @@ public final class SecurityResource {
         return List.of(
             Route.post("/api/v1/user/password", LOGIN, one(Done.ForUser.class, this::changePassword), Field.secret("password"),
                 Field.secret("new_password")),
+            Route.get("/api/v1/user/recovery-codes", LOGIN, one(HasCodes.class,
+                call -> new HasCodes(users.recoveryCodes().isSet(call.principal().user().userId())))),
             Route.post("/api/v1/user/recovery-codes", LOGIN, one(Codes.class, this::renewRecoveryCodes),
                 Field.secret("password")),
             Route.post("/api/v1/password-reset", PUBLIC, one(Done.ForUser.class, this::resetPassword), Field.text("username"),
@@ -139,6 +141,9 @@ public final class SecurityResource {
 
     private static Done.ForUser done(final String status, final HttpCall call) {
         return new Done.ForUser(status, call.principal().userId());
+    }
+
+    record HasCodes(boolean hasRecoveryCodes) {
     }
 
     record Codes(String status, List<String> recoveryCodes) {

@@ -34,6 +34,11 @@ public final class RecoveryCodes {
         return codes;
     }
 
+    /** Whether a user has a code that has not been used. */
+    public boolean isSet(final UUID userId) {
+        return !registry.list(Row.RecoveryCode.class, Index.RECOVERY_CODE.path(userId)).isEmpty();
+    }
+
     /** Uses up a code, sets the password and ends all sessions. Returns the user; empty if the name or the code is wrong. */
     public Optional<UUID> resetPassword(final String username, final String code, final String passwordHash) {
         final String key = Row.User.keyOf(username);
