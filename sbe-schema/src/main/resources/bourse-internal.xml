@@ -1601,4 +1601,30 @@
       <field name="isTriggered" id="12" type="uint8"/>
     </group>
   </sbe:message>
+
+  <!-- ======== messages that exist only under the rules of 0.13 and later ======== -->
+
+  <sbe:message name="SetExits" id="152" description="Sets the take profit and the stop loss of a whole position: both or neither">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="positionLots" id="2" type="int64" description="The signed position that the sender has seen; the lowest int64 for any"/>
+    <field name="takeProfitTicks" id="3" type="int64" description="0 for none; the lowest int64 leaves it as it is"/>
+    <field name="stopLossTicks" id="4" type="int64" description="0 for none; the lowest int64 leaves it as it is"/>
+    <field name="instrumentId" id="5" type="int32"/>
+  </sbe:message>
+  <sbe:message name="QueryOrderPreview" id="153" description="Asks what an order in a perpetual would cost, and how large it can be">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="priceTicks" id="2" type="int64" description="Limit; 0 for none"/>
+    <field name="stopPriceTicks" id="3" type="int64" description="Trigger of a stop; else 0"/>
+    <field name="quantityLots" id="4" type="int64" description="0 asks only for the largest quantity"/>
+    <field name="instrumentId" id="5" type="int32"/>
+    <field name="side" id="6" type="Side"/>
+    <field name="isReduceOnly" id="7" type="uint8"/>
+  </sbe:message>
+  <sbe:message name="OrderPreviewReply" id="154">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="maxLots" id="2" type="int64"/>
+    <field name="cost" id="3" type="int64" description="The part of the available margin that the order would take"/>
+    <field name="liquidationMicroTicks" id="4" type="int64" description="Of the position after the order; 0 for none"/>
+    <field name="resultCode" id="5" type="ResultCode" description="Why the order or one of its fills would be refused; else OK"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -14,6 +14,7 @@ import io.bourse.schema.QueryMarketPieceDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.RequestMarketSnapshotDecoder;
 import io.bourse.schema.SetEventFormatDecoder;
+import io.bourse.schema.SetExitsDecoder;
 import io.bourse.schema.StorageReportDecoder;
 
 /** The entrance for the log of an earlier release. Its members ignored what they did not know, so a replay must too. */
@@ -23,7 +24,7 @@ final class EarlierMessages {
 
     /** Whether a message of the log, or an addition at its end, exists under the rules in force. */
     static boolean exists(final int templateId, final Rules rules) {
-        return rules.since(RuleLevel.V0_12) || rules.since(firstLevel(templateId));
+        return rules.since(RuleLevel.V0_13) || rules.since(firstLevel(templateId));
     }
 
     static boolean hasOrderFlags(final Rules rules) {
@@ -51,7 +52,8 @@ final class EarlierMessages {
                 templateId <= QueryStateHashDecoder.TEMPLATE_ID ? RuleLevel.V0_8 :
                 templateId <= AmendAndRenameOrderDecoder.TEMPLATE_ID ? RuleLevel.V0_9 :
                 templateId <= QueryAtRiskDecoder.TEMPLATE_ID ? RuleLevel.V0_10 :
-                templateId < PackedPacketDecoder.TEMPLATE_ID ? RuleLevel.V0_11 : RuleLevel.V0_12;
+                templateId < PackedPacketDecoder.TEMPLATE_ID ? RuleLevel.V0_11 :
+                templateId < SetExitsDecoder.TEMPLATE_ID ? RuleLevel.V0_12 : RuleLevel.V0_13;
         };
     }
 }

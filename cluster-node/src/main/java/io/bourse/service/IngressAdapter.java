@@ -26,6 +26,7 @@ import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
+import io.bourse.schema.QueryOrderPreviewDecoder;
 import io.bourse.schema.QueryPerpetualDecoder;
 import io.bourse.schema.QueryPositionsDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
@@ -102,7 +103,7 @@ final class IngressAdapter {
         perpetualCommands = new PerpetualAdapter(engine, perpetuals);
         accounts = new Accounts(engine, new RowPublisher(events), perpetualCommands::executeAgreed);
         accountsMessages = new AccountsAdapter(accounts, events, egress);
-        perpetualReplies = new PerpetualReplies(engine, perpetuals.views(), events, egress);
+        perpetualReplies = new PerpetualReplies(engine, perpetuals, events, egress);
         this.events = events;
         this.replies = replies;
         this.egress = egress;
@@ -425,6 +426,7 @@ final class IngressAdapter {
             case QueryAccountsDecoder.TEMPLATE_ID -> accountsMessages.find(session, header, message, blockLength);
             case QueryPositionsDecoder.TEMPLATE_ID -> perpetualReplies.positions(session, header, message);
             case QueryPerpetualDecoder.TEMPLATE_ID -> perpetualReplies.perpetual(session, header, message);
+            case QueryOrderPreviewDecoder.TEMPLATE_ID -> perpetualReplies.preview(session, header, message);
             case QueryAtRiskDecoder.TEMPLATE_ID -> perpetualReplies.atRisk(session, header);
             default -> throw new IllegalStateException("templateId=" + templateId);
         }

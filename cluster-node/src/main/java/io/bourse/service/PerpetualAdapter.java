@@ -24,6 +24,7 @@ import io.bourse.schema.ObserveIndexWithKeyDecoder;
 import io.bourse.schema.PayFundDecoder;
 import io.bourse.schema.PerpetualSafeguardsDecoder;
 import io.bourse.schema.PerpetualTermsDecoder;
+import io.bourse.schema.SetExitsDecoder;
 import io.bourse.schema.SetPerpetualTermsDecoder;
 import org.agrona.DirectBuffer;
 
@@ -75,6 +76,10 @@ final class PerpetualAdapter {
             case PayFundDecoder.TEMPLATE_ID -> {
                 final PayFundDecoder it = new PayFundDecoder().wrapAndApplyHeader(message, 0, messageHeader);
                 perpetuals.payFund(header, it.instrumentId(), it.otherAccountId(), it.amount(), id(it.idempotencyId()));
+            }
+            case SetExitsDecoder.TEMPLATE_ID -> {
+                final SetExitsDecoder it = new SetExitsDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                perpetuals.setExits(header, it.instrumentId(), it.positionLots(), it.takeProfitTicks(), it.stopLossTicks());
             }
             default -> {
                 return false;

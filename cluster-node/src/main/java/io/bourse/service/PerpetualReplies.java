@@ -2,7 +2,9 @@ package io.bourse.service;
 
 import io.aeron.cluster.service.ClientSession;
 import io.bourse.derivatives.MarketView;
+import io.bourse.derivatives.OrderPreview;
 import io.bourse.derivatives.PerpetualViews;
+import io.bourse.derivatives.Perpetuals;
 import io.bourse.derivatives.Safeguard;
 import io.bourse.derivatives.Safeguards;
 import io.bourse.derivatives.Term;
@@ -11,17 +13,21 @@ import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Account;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.book.Side;
 import io.bourse.schema.AtRiskReplyEncoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.OrderPreviewReplyEncoder;
 import io.bourse.schema.PerpetualControlsEncoder;
 import io.bourse.schema.PerpetualReplyEncoder;
 import io.bourse.schema.PerpetualSafeguardsEncoder;
 import io.bourse.schema.PerpetualTermsEncoder;
 import io.bourse.schema.PositionCoursesEncoder;
 import io.bourse.schema.PositionsReplyEncoder;
+import io.bourse.schema.QueryOrderPreviewDecoder;
 import io.bourse.schema.QueryPerpetualDecoder;
 import io.bourse.schema.QueryPositionsDecoder;
+import io.bourse.schema.ResultCode;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -35,13 +41,15 @@ final class PerpetualReplies {
     private final MessageHeaderDecoder queryHeader = new MessageHeaderDecoder();
     private final MessageHeaderEncoder replyHeader = new MessageHeaderEncoder();
     private final Engine engine;
+    private final Perpetuals perpetuals;
     private final PerpetualViews views;
     private final EventFrames events;
     private final Egress egress;
 
-    PerpetualReplies(final Engine engine, final PerpetualViews views, final EventFrames events, final Egress egress) {
+    PerpetualReplies(final Engine engine, final Perpetuals perpetuals, final EventFrames events, final Egress egress) {
         this.engine = engine;
-        this.views = views;
+        this.perpetuals = perpetuals;
+        views = perpetuals.views();
         this.events = events;
         this.egress = egress;
     }
@@ -97,6 +105,17 @@ final class PerpetualReplies {
             encode(market, reply.timestampNs(engine.timestampNs()));
         }
         egress.send(session, buffer, appendControls(market, reply.limit()));
+    }
+
+    void preview(final ClientSession session, final CommandHeader header, final DirectBuffer query) {
+        final QueryOrderPreviewDecoder it = new QueryOrderPreviewDecoder().wrapAndApplyHeader(query, 0, queryHeader);
+        final OrderPreview preview = perpetuals.preview(header.accountId, new OrderPreview.Draft(it.instrumentId(),
+            Side.of(it.sideRaw()), it.priceTicks(), it.stopPriceTicks(), it.quantityLots(), it.isReduceOnly() == 1));
+        final OrderPreviewReplyEncoder reply = new OrderPreviewReplyEncoder().wrapAndApplyHeader(buffer, 0, replyHeader)
+            .correlationId(header.correlationId).maxLots(preview.lotsMax()).cost(preview.cost())
+            .liquidationMicroTicks(preview.liquidationMicroTicks())
+            .resultCode(preview.refusal() == null ? ResultCode.OK : ResultCode.get(preview.refusal().code()));
+        egress.send(session, buffer, reply.limit());
     }
 
     void atRisk(final ClientSession session, final CommandHeader header) {

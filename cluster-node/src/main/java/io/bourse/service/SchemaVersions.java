@@ -41,6 +41,7 @@ import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
+import io.bourse.schema.QueryOrderPreviewDecoder;
 import io.bourse.schema.QueryPerpetualDecoder;
 import io.bourse.schema.QueryPositionsDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
@@ -53,6 +54,7 @@ import io.bourse.schema.RequestWithdrawalDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
 import io.bourse.schema.SetAccountSettingsDecoder;
 import io.bourse.schema.SetDeadManTimerDecoder;
+import io.bourse.schema.SetExitsDecoder;
 import io.bourse.schema.SetFeeAssetDecoder;
 import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
@@ -109,7 +111,8 @@ final class SchemaVersions {
     static boolean isQuery(final int templateId) {
         return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryPriceCheckDecoder.TEMPLATE_ID ||
             templateId >= QueryPositionsDecoder.TEMPLATE_ID && templateId <= QueryAtRiskDecoder.TEMPLATE_ID ||
-            templateId == QueryQuotesDecoder.TEMPLATE_ID || templateId == QueryProtectionDecoder.TEMPLATE_ID;
+            templateId == QueryQuotesDecoder.TEMPLATE_ID || templateId == QueryProtectionDecoder.TEMPLATE_ID ||
+            templateId == QueryOrderPreviewDecoder.TEMPLATE_ID;
     }
 
     private static int rareBlockLength(final int templateId) {
@@ -165,6 +168,8 @@ final class SchemaVersions {
             case QueryAtRiskDecoder.TEMPLATE_ID -> QueryAtRiskDecoder.BLOCK_LENGTH;
             case QueryQuotesDecoder.TEMPLATE_ID -> QueryQuotesDecoder.BLOCK_LENGTH;
             case QueryProtectionDecoder.TEMPLATE_ID -> QueryProtectionDecoder.BLOCK_LENGTH;
+            case SetExitsDecoder.TEMPLATE_ID -> SetExitsDecoder.BLOCK_LENGTH;
+            case QueryOrderPreviewDecoder.TEMPLATE_ID -> QueryOrderPreviewDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

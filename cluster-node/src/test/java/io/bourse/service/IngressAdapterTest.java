@@ -20,6 +20,7 @@ import io.bourse.schema.RemoveInstrumentEncoder;
 import io.bourse.schema.ReplaceOrderEncoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
+import io.bourse.schema.SetExitsEncoder;
 import io.bourse.schema.SetLimitEncoder;
 import io.bourse.schema.SetSelfTradePreventionEncoder;
 import io.bourse.schema.Side;
@@ -125,6 +126,7 @@ class IngressAdapterTest {
             AmendAndRenameOrderEncoder.TEMPLATE_ID);
         assertFirstKnown(RuleLevel.V0_10, SetSelfTradePreventionEncoder.TEMPLATE_ID);
         assertFirstKnown(RuleLevel.V0_11, ControlPerpetualEncoder.TEMPLATE_ID, ChangePerpetualTermsEncoder.TEMPLATE_ID);
+        assertFirstKnown(RuleLevel.V0_13, SetExitsEncoder.TEMPLATE_ID);
     }
 
     private static void assertFirstKnown(final RuleLevel first, final int... templateIds) {

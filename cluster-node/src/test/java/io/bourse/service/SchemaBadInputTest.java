@@ -156,6 +156,7 @@ class SchemaBadInputTest {
         "ControlPerpetual instrumentId=6 action=4 subject=1 value=9",
         "ControlPerpetual account=1 instrumentId=6 action=5 value=9",
         "QueryPerpetual instrumentId=6",
+        "SetExits account=1 instrumentId=6", "QueryOrderPreview account=1 instrumentId=6 priceTicks=9 quantityLots=1",
         "QueryPriceCheck instrumentId=1 priceTicks=100",
         "QueryExchangeKind",
         "QueryBalances account=1",

@@ -77,23 +77,40 @@ class OrderChecks {
     }
 
     private RejectReason checkExposure(final Position position, final OrderIntent it) {
-        final Market market = position.market;
-        final long priceTicks = it.isMarket ? expectedTicks(market, it) : it.priceTicks;
+        final long priceTicks = valuedTicks(position, it);
+        final long after = exposureAfter(position, it, priceTicks);
+        final long needed = needed(position, it, priceTicks, after);
+        if (after <= position.exposure()) {
+            return needed == 0 ? null : checkAvailable(position, needed);
+        }
+        return isWithinCaps(it.account, position, after) ? checkAvailable(position, needed) : RejectReason.POSITION_ABOVE_BRACKET;
+    }
+
+    /** The available margin that an order needs to enter. */
+    long needed(final Position position, final OrderIntent it) {
+        final long priceTicks = valuedTicks(position, it);
+        return needed(position, it, priceTicks, exposureAfter(position, it, priceTicks));
+    }
+
+    private long needed(final Position position, final OrderIntent it, final long priceTicks, final long after) {
+        final long before = position.exposure();
+        final long openLoss = position.openLoss(it.side == Side.BUY ? it.lots : -it.lots, priceTicks);
+        if (after <= before) {
+            return opensAtLoss(position, it, openLoss) ? openLoss : 0;
+        }
+        return Math.ceilDiv(after, position.leverage) - Math.ceilDiv(before, position.leverage) + openLoss;
+    }
+
+    private long valuedTicks(final Position position, final OrderIntent it) {
+        return it.isMarket ? expectedTicks(position.market, it) : it.priceTicks;
+    }
+
+    private static long exposureAfter(final Position position, final OrderIntent it, final long priceTicks) {
         final long freed = it.original != null && counts(it.original) ? it.original.priceTicks() * it.original.remainingLots() :
             0;
-        final long added = (priceTicks * it.lots - freed) * market.unit;
+        final long added = (priceTicks * it.lots - freed) * position.market.unit;
         final boolean buys = it.side == Side.BUY;
-        final long before = position.exposure();
-        final long after = position.exposure(position.bids + (buys ? added : 0), position.asks + (buys ? 0 : added));
-        final long openLoss = position.openLoss(buys ? it.lots : -it.lots, priceTicks);
-        if (after <= before) {
-            return opensAtLoss(position, it, openLoss) ? checkAvailable(position, openLoss) : null;
-        }
-        if (!isWithinCaps(it.account, position, after)) {
-            return RejectReason.POSITION_ABOVE_BRACKET;
-        }
-        final long rise = Math.ceilDiv(after, position.leverage) - Math.ceilDiv(before, position.leverage);
-        return checkAvailable(position, rise + openLoss);
+        return position.exposure(position.bids + (buys ? added : 0), position.asks + (buys ? 0 : added));
     }
 
     /** Orders on the other side cover the margin of such an order, but not its loss. */

@@ -158,7 +158,7 @@ public class PerpetualViews {
             it.lots == 0 ? 0 : liquidationMicroTicks(it));
     }
 
-    private static long liquidationMicroTicks(final Position it) {
+    static long liquidationMicroTicks(final Position it) {
         final Terms terms = it.market.terms;
         final int sign = Long.signum(it.lots);
         final long others = it.margin.equity() - it.profit() - (it.margin.maintenance() - it.maintenance());

@@ -28,6 +28,7 @@ public final class Perpetuals {
     private final MarginCommands margins;
     private final Backstops backstops;
     private final Countdowns countdowns;
+    private final Previews previews;
 
     /** The engine must not have executed a command or loaded a snapshot yet. */
     public Perpetuals(final Engine engine, final PerpetualListener listener) {
@@ -47,6 +48,7 @@ public final class Perpetuals {
             earlier.liquidations(forced, backstops), earlier.impactPrices(trials), earlier.restingStops(), views, listener);
         countdowns = work.countdowns;
         final OrderChecks checks = earlier.orderChecks(watch, reducing);
+        previews = new Previews(engine, positions, checks, trials);
         final PerpetualClearing clearing = earlier.clearing(checks, fills, watch, trials, forced, work, reducing);
         markets = new MarketCommands(engine, positions, clearing, work);
         margins = earlier.marginCommands(fills, watch, journal, deficits);
@@ -57,6 +59,11 @@ public final class Perpetuals {
 
     public PerpetualViews views() {
         return views;
+    }
+
+    /** What the rules of margin say about an order of an account. It is a query, and changes nothing. */
+    public OrderPreview preview(final long accountId, final OrderPreview.Draft draft) {
+        return previews.of(accountId, draft);
     }
 
     /** Lists a perpetual for the operator. Its symbol ends with -PERP, and it needs a price range. The subject is its id. */
@@ -163,6 +170,26 @@ public final class Perpetuals {
             withMarket(instrumentId, market -> margins.adjustIsolated(account, market, amount)));
     }
 
+    /**
+     * Sets the take profit and the stop loss of a whole position. A price is 0 for none, or {@link Engine#UNCHANGED}. The result
+     * is INVALID_STATE if the position has not the signed lots that the sender has seen, unless these are UNCHANGED too.
+     */
+    public void setExits(
+        final CommandHeader header, final int instrumentId, final long seenLots, final long takeProfitTicks,
+        final long stopLossTicks) {
+        byUser(header, true, (funds, account) -> withMarket(instrumentId, market -> {
+            final Position position = positions.peek(account.accountId(), market);
+            if (seenLots != Engine.UNCHANGED && seenLots != position.lots) {
+                return RejectReason.INVALID_STATE;
+            }
+            if (position.lots == 0) {
+                return Math.max(takeProfitTicks, stopLossTicks) > 0 ? RejectReason.REDUCE_ONLY_REJECTED : null;
+            }
+            return engine.extensions().margins()
+                .setExits(account, market.instrument, position.closingSide(), takeProfitTicks, stopLossTicks);
+        }));
+    }
+
     /** Like {@link #payFund}, within the command that approves it. Returns null, or why nothing has changed. */
     public RejectReason payFundAsAgreed(
         final Funds funds, final int instrumentId, final long accountId, final long amount, final UUID id) {
@@ -195,13 +222,13 @@ public final class Perpetuals {
     }
 
     private void byUser(
-        final CommandHeader header, final boolean addsMargin, final BiFunction<Funds, Account, RejectReason> command) {
+        final CommandHeader header, final boolean protects, final BiFunction<Funds, Account, RejectReason> command) {
         engine.accounts().compose(header, funds -> {
             final Account account = engine.account(header.accountId);
             if (account == null || account == positions.clearingAccount) {
                 return RejectReason.UNKNOWN_ACCOUNT;
             }
-            final boolean passesFreeze = addsMargin && engine.rules().since(RuleLevel.V0_11);
+            final boolean passesFreeze = protects && engine.rules().since(RuleLevel.V0_11);
             return account.block() == AccountBlock.FROZEN && !passesFreeze ? RejectReason.ACCOUNT_BLOCKED :
                 command.apply(funds, account);
         });

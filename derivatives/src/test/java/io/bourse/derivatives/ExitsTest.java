@@ -1,6 +1,7 @@
 package io.bourse.derivatives;
 
 import io.bourse.engine.ClientOrderId;
+import io.bourse.engine.Engine;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderListType;
@@ -11,7 +12,10 @@ import io.bourse.engine.RuleLevel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
 
 import static io.bourse.derivatives.Desk.ok;
 import static io.bourse.derivatives.Desk.request;
@@ -135,6 +139,71 @@ class ExitsTest {
             bracket();
         }
         assertEquals(RejectReason.REDUCE_ONLY_REJECTED, withExit(markStop(-10, 97_00)));
+    }
+
+    @Test
+    void shouldReplaceTheStopOfAPartByOneForTheWholePosition() {
+        bracket();
+        ok(desk.order(SHORT, 1, -10, 99_00));
+        desk.trade(1, SHORT, 1, 10, 100_00);
+        ok(setExits(20, Engine.UNCHANGED, 97_00));
+        final long stopId = desk.orders(1).getLast().orderId();
+        ok(setExits(20, Engine.UNCHANGED, 97_00));
+        assertEquals(stopId, desk.orders(1).getLast().orderId(), "a repeat changes nothing");
+        desk.restart();
+        ok(desk.order(MAKER, 1, 20, 96_40));
+        desk.index(96_50);
+        assertState(0);
+    }
+
+    /** A stop above the entry's price would fire with its next fill, so the entry keeps the one that it has. */
+    @ParameterizedTest
+    @CsvSource({"9500, 9500", "9800, 9800", "9950, 9700"})
+    void shouldKeepTheRestOfAnEntryProtectedWhenItsStopIsMoved(final long stopTicks, final long ofEntryTicks) {
+        bracket();
+        ok(desk.order(SHORT, 1, -4, 99_00));
+        ok(setExits(4, Engine.UNCHANGED, stopTicks));
+        assertEquals(List.of(ofEntryTicks, stopTicks), stopPrices());
+        desk.restart();
+        desk.trade(SHORT, 1, 1, 4, 100_00);
+        ok(desk.order(SHORT, 1, -6, 99_00));
+        assertEquals(List.of(ofEntryTicks), stopPrices());
+        ok(desk.order(MAKER, 1, 6, ofEntryTicks - 40));
+        desk.index(ofEntryTicks + 30);
+        assertEquals(6, desk.lots(1, 1));
+        desk.index(ofEntryTicks - 30);
+        assertState(0);
+    }
+
+    @Test
+    void shouldSetBothExitsOrNeither() {
+        assertEquals(RejectReason.REDUCE_ONLY_REJECTED, setExits(Engine.UNCHANGED, 0, 95_00));
+        desk.trade(SHORT, 1, 1, 10, 100_00);
+        ok(setExits(-10, 90_00, 105_00));
+        assertEquals(RejectReason.WOULD_TRIGGER_IMMEDIATELY, setExits(-10, 80_00, 99_00));
+        assertEquals(RejectReason.WOULD_TRIGGER_IMMEDIATELY, setExits(-10, 101_00, 110_00));
+        assertEquals(RejectReason.INVALID_STOP_PRICE, setExits(-10, -1, 0));
+        assertEquals(RejectReason.INVALID_STATE, setExits(10, 80_00, 110_00));
+        assertEquals(List.of(105_00L, 90_00L), stopPrices());
+        desk.restart();
+        ok(setExits(Engine.UNCHANGED, 0, Engine.UNCHANGED));
+        assertEquals(List.of(105_00L), stopPrices());
+    }
+
+    @Test
+    void shouldLeaveTheExitsOfAnEntryWithoutFills() {
+        desk.trade(1, SHORT, 1, 1, 100_00);
+        bracket();
+        ok(setExits(1, 0, 0));
+        assertState(1, 10, 10, 10);
+    }
+
+    private RejectReason setExits(final long seenLots, final long takeProfitTicks, final long stopLossTicks) {
+        return desk.run(1, it -> desk.perpetuals.setExits(it, 1, seenLots, takeProfitTicks, stopLossTicks));
+    }
+
+    private List<Long> stopPrices() {
+        return desk.orders(1).stream().map(Order::stopPriceTicks).filter(ticks -> ticks != 0).toList();
     }
 
     private RejectReason withExit(final OrderRequest exit) {

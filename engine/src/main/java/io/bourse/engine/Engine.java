@@ -124,7 +124,7 @@ public final class Engine {
         markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands);
         extensions = new Extensions(ledger, dueWork, expiries.alarm,
             new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher,
-                instrumentCommands));
+                instrumentCommands, new PositionExits(orders, lists, validator, lifecycle, matcher)));
         state = newState().add(recent, RecordKind.RECENT_ORDER);
         sampler = new EarlierFormat(rules, stateHash);
     }

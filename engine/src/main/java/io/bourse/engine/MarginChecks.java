@@ -175,7 +175,7 @@ class MarginChecks {
         if (order.instrument.clearing.isPrefunded()) {
             return;
         }
-        final long lots = OrderFlags.closesPosition(order.flags()) ? closableLots(order) : allowedLots(order);
+        final long lots = OrderRules.coveredLots(order.flags(), order.remainingLots, closableLots(order));
         if (lots != order.remainingLots) {
             lifecycle.resize(order, lots);
         }

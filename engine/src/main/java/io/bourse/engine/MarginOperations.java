@@ -21,11 +21,12 @@ public final class MarginOperations {
     private final TriggeredStops triggered;
     private final Matcher matcher;
     private final InstrumentCommands instrumentCommands;
+    private final PositionExits exits;
 
     MarginOperations(
         final CommandCycle cycle, final Definitions definitions, final InstrumentTable instruments, final OpenOrders orders,
         final OrderLifecycle lifecycle, final MassCancels massCancels, final TriggeredStops triggered, final Matcher matcher,
-        final InstrumentCommands instrumentCommands) {
+        final InstrumentCommands instrumentCommands, final PositionExits exits) {
         this.cycle = cycle;
         this.definitions = definitions;
         this.instruments = instruments;
@@ -35,6 +36,7 @@ public final class MarginOperations {
         this.triggered = triggered;
         this.matcher = matcher;
         this.instrumentCommands = instrumentCommands;
+        this.exits = exits;
     }
 
     /** Defines an instrument like the operator's command. The caller has checked the symbol, which spot need not allow. */
@@ -96,6 +98,16 @@ public final class MarginOperations {
     /** Arms an exit again that has waited for {@link Margining#awaitsEntry}. */
     public void arm(final Order exit) {
         lifecycle.exits.letIn(exit);
+    }
+
+    /**
+     * Replaces the exits of the position that a side closes by one take profit and one stop loss for all of it. A price is 0 for
+     * none, or {@link Engine#UNCHANGED}. Returns null, or why nothing has changed.
+     */
+    public RejectReason setExits(
+        final Account account, final Instrument instrument, final Side side, final long takeProfitTicks,
+        final long stopLossTicks) {
+        return exits.set(account, instrument, side, takeProfitTicks, stopLossTicks, cycle.timestampNs);
     }
 
     /** Delists an instrument like the operator's command. */

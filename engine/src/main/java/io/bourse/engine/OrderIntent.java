@@ -21,6 +21,7 @@ public final class OrderIntent {
     /** The open order whose place it takes, or null. */
     public Order original;
 
-    OrderIntent() {
+    /** Creates one that its user fills in. */
+    public OrderIntent() {
     }
 }

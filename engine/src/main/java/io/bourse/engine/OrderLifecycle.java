@@ -206,6 +206,15 @@ final class OrderLifecycle implements DueTask {
         listener.onOrderAmended(order, true);
     }
 
+    /** Gives a stop that waits another trigger price. */
+    void moveTrigger(final Order stop, final long triggerTicks) {
+        triggered.remove(stop);
+        stop.details.stopPriceTicks = triggerTicks;
+        stop.instrument.stops.park(stop);
+        report(stop);
+        listener.onOrderAmended(stop, false);
+    }
+
     /** Lowers the open quantity of a reduce-only order, or cancels it at 0. */
     void cut(final Order order, final long remainingLots) {
         if (remainingLots == 0) {

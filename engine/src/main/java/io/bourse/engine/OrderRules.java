@@ -38,6 +38,19 @@ public final class OrderRules {
         return hasLimit(type) && TimeInForce.of(timeInForce).mayRest();
     }
 
+    /** Whether an order counts as the take profit or the stop loss of a position. The flags are those of {@link OrderFlags}. */
+    public static boolean isExit(final int type, final int flags, final int trailingDeltaBasisPoints) {
+        return isStop(type) && !hasLimit(type) && OrderFlags.onlyReduces(flags) && trailingDeltaBasisPoints == 0;
+    }
+
+    /** The lots that a stop would trade if it were triggered while its side can close this many of a position. */
+    public static long coveredLots(final int flags, final long remainingLots, final long closableLots) {
+        if (OrderFlags.closesPosition(flags)) {
+            return closableLots;
+        }
+        return OrderFlags.onlyReduces(flags) ? Math.min(remainingLots, closableLots) : remainingLots;
+    }
+
     /** An order by amount has no quantity that self-trade prevention could reduce. */
     public static boolean allowsAmount(final int selfTradePrevention) {
         return selfTradePrevention != SelfTradePrevention.DECREMENT.code();

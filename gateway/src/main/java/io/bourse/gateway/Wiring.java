@@ -61,6 +61,7 @@ import io.bourse.gateway.api.rest.OrderListResource;
 import io.bourse.gateway.api.rest.OrderResource;
 import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.PasskeyResource;
+import io.bourse.gateway.api.rest.PositionResource;
 import io.bourse.gateway.api.rest.QuoteResource;
 import io.bourse.gateway.api.rest.ReservesResource;
 import io.bourse.gateway.api.rest.SecurityResource;
@@ -311,6 +312,7 @@ public final class Wiring {
             new AssetResource(cluster, catalogue, registry).routes(),
             new AdminResource(cluster, catalogue, registry, consents).routes(),
             new FuturesResource(catalogue, futures, history, readYourWrites, users).routes(),
+            new PositionResource(cluster, catalogue, futures, orderEntry.recognisingRetries()).routes(),
             new PerpetualAdminResource(cluster, catalogue, futures, users, overview, consents).routes(),
             index.routes(),
             new PerpetualControlResource(cluster, futures, users, consents).routes(),

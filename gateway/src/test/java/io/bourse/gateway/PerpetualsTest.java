@@ -556,6 +556,49 @@ final class PerpetualsTest {
     }
 
     @Test
+    void shouldMoveTheStopOfAnOpenEntryInTheListAndTheHistory() throws Exception {
+        ok(user.post("/api/v1/order/list", Map.of("market", market, "list_type", "OTO", "orders", List.of(
+            Map.of("side", "BUY", "price", "990", "quantity", "5"), Map.of("side", "SELL", "type", "STOP_LOSS",
+                "stop_price", "970", "quantity", "5", "reduce_only", true, "trigger_on_mark", true)))));
+        ok(order(maker, "side=SELL&price=990&quantity=2"));
+        assertEquals("970 2 ALL_FOR_NOW", values(get(user, "futures/exits"), "stop_price", "covered_quantity", "coverage"));
+        ok(order(user, "side=BUY&price=1000&quantity=4"));
+        assertEquals("970 5 PART", values(get(user, "futures/exits"), "stop_price", "covered_quantity", "coverage"));
+        final String exits = "futures/exits?market=" + market + "&stop_loss_price=960";
+        assertEquals("TERMS_CHANGED 6", values(post(user, exits + "&position_quantity=2").refused(409).json(), "code",
+            "position_quantity"));
+        post(user, exits + "&take_profit_price=999").refused(422);
+        post(user, exits + "&take_profit_price=-1").refused(400);
+
+        ok(post(user, exits + "&position_quantity=6"));
+
+        assertEquals(List.of("960 5 PART", "960 6 POSITION"), get(user, "futures/exits").valueStream()
+            .map(it -> values(it, "stop_price", "covered_quantity", "coverage")).toList());
+        assertEquals(List.of("960", "960"), get(user, "orders?status=all").findValuesAsString("stop_price"));
+        assertEquals(List.of(), exchange.tablesThatARebuildChanges());
+    }
+
+    @Test
+    void shouldCloseAndMoveMarginOnlyAsSeen() {
+        ok(post(user, "futures/margin-mode?margin_mode=ISOLATED&market=" + market));
+        assertEquals("9 500", values(get(user, "futures/preview?side=BUY&quantity=5&market=" + market), "max_quantity", "cost"));
+        assertEquals("INSUFFICIENT_MARGIN", values(get(user, "futures/preview?side=BUY&quantity=11&market=" + market), "code"));
+        ok(order(user, "side=BUY&price=1000&quantity=5"));
+        ok(order(maker, "side=BUY&price=999&quantity=5"));
+        final String margin = "futures/margin?amount=20&market=" + market;
+        final String once = margin + "&first_sent=" + System.currentTimeMillis();
+        ok(post(user, once));
+        assertEquals("ALREADY_RECEIVED", post(user, once).refused(409).text("code"));
+        assertEquals("520", post(user, margin + "&isolated_balance=500").refused(409).text("isolated_balance"));
+        ok(post(user, margin + "&isolated_balance=520.0"));
+
+        final String close = "order/close?market=" + market;
+        assertEquals("5", post(user, close + "&position_quantity=-5").refused(409).text("position_quantity"));
+        assertEquals("FILLED", ok(post(user, close + "&position_quantity=5")).text("order_status"));
+        assertEquals("REDUCE_ONLY_REJECTED", post(user, close).refused(409).text("code"));
+    }
+
+    @Test
     void shouldShowAndCloseThePositionOfACustomer() {
         final String positions = "admin/perpetuals/positions?customer_id=";
         ok(order(user, "side=BUY&price=1000&quantity=10"));

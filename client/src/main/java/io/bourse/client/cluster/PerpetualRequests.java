@@ -4,6 +4,7 @@ import io.bourse.client.perpetual.ControlledPerpetual;
 import io.bourse.client.perpetual.DetailedAccount;
 import io.bourse.client.perpetual.FuturesAccount;
 import io.bourse.client.perpetual.MarginsAtRisk;
+import io.bourse.client.perpetual.OrderPreview;
 import io.bourse.client.perpetual.Perpetual;
 import io.bourse.client.perpetual.PerpetualControls;
 import io.bourse.client.perpetual.PerpetualSafeguards;
@@ -20,8 +21,11 @@ import io.bourse.schema.PerpetualAction;
 import io.bourse.schema.PerpetualSafeguardsEncoder;
 import io.bourse.schema.PerpetualTermsEncoder;
 import io.bourse.schema.QueryAtRiskEncoder;
+import io.bourse.schema.QueryOrderPreviewEncoder;
 import io.bourse.schema.QueryPerpetualEncoder;
 import io.bourse.schema.QueryPositionsEncoder;
+import io.bourse.schema.SetExitsEncoder;
+import io.bourse.schema.Side;
 
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -124,6 +128,27 @@ public final class PerpetualRequests {
     public CompletableFuture<Outcome> change(final long accountId, final MarginChange change) {
         return requests.command(accountId, ChangeMarginEncoder.BLOCK_LENGTH, new ChangeMarginEncoder()::wrapAndApplyHeader,
             change::encode);
+    }
+
+    /**
+     * Sets the take profit and the stop loss of a whole position. A price is 0 for none, or {@link ClusterRequests#UNCHANGED}.
+     * The outcome is INVALID_STATE if the position has not the signed lots that were seen, unless these are UNCHANGED too.
+     */
+    public CompletableFuture<Outcome> setExits(
+        final long accountId, final int instrumentId, final long seenLots, final long takeProfitTicks, final long stopLossTicks) {
+        return requests.command(accountId, SetExitsEncoder.BLOCK_LENGTH, new SetExitsEncoder()::wrapAndApplyHeader, message ->
+            message.positionLots(seenLots).takeProfitTicks(takeProfitTicks).stopLossTicks(stopLossTicks)
+                .instrumentId(instrumentId));
+    }
+
+    /** What an order would cost, and how large it can be. A price or a quantity that it does not have is 0. */
+    public CompletableFuture<OrderPreview> preview(
+        final long accountId, final int instrumentId, final Side side, final long priceTicks, final long stopPriceTicks,
+        final long lots, final boolean isReduceOnly) {
+        return requests.query(accountId, OrderPreview.class, QueryOrderPreviewEncoder.BLOCK_LENGTH,
+            new QueryOrderPreviewEncoder()::wrapAndApplyHeader, message -> message.priceTicks(priceTicks)
+                .stopPriceTicks(stopPriceTicks).quantityLots(lots).instrumentId(instrumentId).side(side)
+                .isReduceOnly((short) (isReduceOnly ? 1 : 0)));
     }
 
     /** The futures wallets and positions of an account. The deleveraging quantiles cost the members more work. */

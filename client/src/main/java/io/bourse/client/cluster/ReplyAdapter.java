@@ -11,6 +11,7 @@ import io.bourse.client.perpetual.ControlledPerpetual;
 import io.bourse.client.perpetual.DetailedAccount;
 import io.bourse.client.perpetual.FuturesAccount;
 import io.bourse.client.perpetual.MarginsAtRisk;
+import io.bourse.client.perpetual.OrderPreview;
 import io.bourse.client.perpetual.Perpetual;
 import io.bourse.client.perpetual.PerpetualControls;
 import io.bourse.schema.AccountsReplyDecoder;
@@ -22,6 +23,7 @@ import io.bourse.schema.ExchangeKindReplyDecoder;
 import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.LimitReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.OrderPreviewReplyDecoder;
 import io.bourse.schema.OrdersReplyDecoder;
 import io.bourse.schema.PerpetualControlsDecoder;
 import io.bourse.schema.PerpetualReplyDecoder;
@@ -60,7 +62,7 @@ final class ReplyAdapter {
     static boolean isReply(final int templateId) {
         return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= PriceCheckReplyDecoder.TEMPLATE_ID ||
             templateId >= PositionsReplyDecoder.TEMPLATE_ID && templateId <= AtRiskReplyDecoder.TEMPLATE_ID ||
-            templateId == ProtectionReplyDecoder.TEMPLATE_ID;
+            templateId == ProtectionReplyDecoder.TEMPLATE_ID || templateId == OrderPreviewReplyDecoder.TEMPLATE_ID;
     }
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -79,6 +81,7 @@ final class ReplyAdapter {
     private final AtRiskReplyDecoder atRiskReply = new AtRiskReplyDecoder();
     private final EngineTimeDecoder engineTime = new EngineTimeDecoder();
     private final ProtectionReplyDecoder protectionReply = new ProtectionReplyDecoder();
+    private final OrderPreviewReplyDecoder previewReply = new OrderPreviewReplyDecoder();
     private final Listener listener;
 
     ReplyAdapter(final Listener listener) {
@@ -115,6 +118,8 @@ final class ReplyAdapter {
                 atRiskReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), MarginsAtRisk.of(atRiskReply));
             case ProtectionReplyDecoder.TEMPLATE_ID -> listener.onResponse(
                 protectionReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), Protections.of(protectionReply));
+            case OrderPreviewReplyDecoder.TEMPLATE_ID -> listener.onResponse(
+                previewReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), OrderPreview.of(previewReply));
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
     }

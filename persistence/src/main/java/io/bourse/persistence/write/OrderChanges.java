@@ -6,13 +6,16 @@ import io.bourse.persistence.jooq.enums.OrderStatus;
 import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
+import io.bourse.schema.OrderDescriptionDecoder;
 import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderRecordDecoder;
+import io.bourse.schema.OrderStage;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.PreventedMatchDecoder;
@@ -21,6 +24,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.LabelTail;
 import io.bourse.wire.OffBookFill;
+import io.bourse.wire.OrderDescriptions;
 import io.bourse.wire.PackedAscii;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jooq.DSLContext;
@@ -48,6 +52,7 @@ final class OrderChanges {
     private final List<OrderChange> accepted = new ArrayList<>();
     private final List<OrderChange> changes = new ArrayList<>();
     private final List<OrderChange> rowChanges = new ArrayList<>();
+    private final OrderDescriptions descriptions = new OrderDescriptions();
     private final Long2ObjectHashMap<List<Amendment>> amendmentsByAccount = new Long2ObjectHashMap<>();
     private final CopyRows lists = new CopyRows(ORDER_LISTS.ORDER_LIST_ID, ORDER_LISTS.ACCOUNT_ID, ORDER_LISTS.INSTRUMENT_ID,
         ORDER_LISTS.CLIENT_LIST_ID, ORDER_LISTS.LIST_TYPE, ORDER_LISTS.TIMESTAMP_NS);
@@ -143,6 +148,14 @@ final class OrderChanges {
         change.priceTicks = event.priceTicks();
         change.quantityLots = event.quantityLots();
         change.updatedNs = timestampNs;
+        // Only the description tells that an exit has got another trigger price.
+        final int description = OrderDescriptions.first(event.buffer(), event.offset() - MessageHeaderDecoder.ENCODED_LENGTH);
+        if (description != OrderDescriptions.NONE) {
+            final OrderDescriptionDecoder order = descriptions.read(event.buffer(), description);
+            if (order.stage() == OrderStage.UNTRIGGERED && order.trailingDeltaBasisPoints() == 0) {
+                change.stopPriceTicks = order.stopPriceTicks();
+            }
+        }
     }
 
     void onTriggered(final OrderTriggeredDecoder event, final long timestampNs) {

@@ -62,7 +62,6 @@ public final class FuturesResource {
     /** Its routes. */
     public List<Route> routes() {
         final Field market = Field.text("market");
-        final Field amount = Field.decimal("amount");
         return List.of(
             Route.get("/api/v1/perpetuals", PUBLIC, many(FuturesResponses.Market.class, this::markets), Field.text("symbol")),
             Route.get("/api/v1/funding-rates", PUBLIC, many(Round.class, this::rounds), Field.text("symbol"),
@@ -73,14 +72,13 @@ public final class FuturesResource {
             Route.get("/api/v1/futures/ledger", READ, many(FuturesResponses.Entry.class, this::ledger), market,
                 Field.text("cause"),
                 Field.id("before"), Field.integer("limit")),
-            Route.post("/api/v1/futures/transfer", TRADE, one(Done.class, this::transfer), Field.text("asset"), amount,
-                Field.id("idempotency_key")),
+            Route.post("/api/v1/futures/transfer", TRADE, one(Done.class, this::transfer), Field.text("asset"),
+                Field.decimal("amount"), Field.id("idempotency_key")),
             Route.post("/api/v1/futures/leverage", TRADE, one(Done.class, this::setLeverage), market, Field.integer("leverage")),
             Route.post("/api/v1/futures/margin-mode", TRADE, one(Done.class, this::setMode), market, Field.text("margin_mode")),
             Route.get("/api/v1/futures/backstop", READ, one(BackstopOffer.class, this::backstop), market),
             Route.post("/api/v1/futures/backstop", TRADE, one(Done.class, this::offerBackstop), market,
-                Field.decimal("backstop_notional")),
-            Route.post("/api/v1/futures/margin", TRADE, one(Done.class, this::adjustMargin), market, amount));
+                Field.decimal("backstop_notional")));
     }
 
     public static long signedAmount(final HttpCall call, final Asset asset) {
@@ -164,10 +162,6 @@ public final class FuturesResource {
             default -> throw TradingCode.INVALID_MODE.error("The margin_mode must be CROSS or ISOLATED.");
         };
         return change(call, action, 0, "Set Margin Mode");
-    }
-
-    private Done adjustMargin(final HttpCall call) {
-        return change(call, MarginAction.ADJUST_ISOLATED, signedAmount(call, instrument(call).quote()), "Adjusted Margin");
     }
 
     private BackstopOffer backstop(final HttpCall call) {

@@ -82,7 +82,8 @@ public final class OrderListResource {
             final OrderForm form = forms.get(i);
             final OrderState order = OrderState.entered(form, i == 0 ? result : result.listed(i, form.order().quantityLots()));
             orders.add(new Listed(Long.toString(order.orderId()), order.clientOrderId().isEmpty() ? null : order.clientOrderId(),
-                order.side().name(), order.terms().type().name(), order.status().name()));
+                order.side().name(), order.terms().type().name(), order.status().name(),
+                form.instrument().quantityText(order.executedLots()), form.instrument().quoteText(order.executedQuote())));
         }
         return new Entered("Created Order List", Long.toString(result.listedOrderId(forms.size() - 1)), clientListId,
             type.name(),
@@ -101,7 +102,9 @@ public final class OrderListResource {
         long timestamp) {
     }
 
-    record Listed(String orderId, @OrNull String clientOrderId, String side, String orderType, String orderStatus) {
+    record Listed(
+        String orderId, @OrNull String clientOrderId, String side, String orderType, String orderStatus, String executedQuantity,
+        String executedQuoteQuantity) {
     }
 
     record Cancelled(String status, String orderListId, long count) {

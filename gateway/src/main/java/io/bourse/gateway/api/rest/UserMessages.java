@@ -66,11 +66,7 @@ final class UserMessages {
                 "executed_quantity", market.quantityText(it.executedLots()),
                 "filled_quantity", market.quantityText(it.executedLots()),
                 "remaining_quantity", market.quantityText(it.remainingLots()));
-            case OrderChange.Amended it -> order("amended", report, market, "client_order_id", orNull(it.clientOrderId()),
-                "price", market.priceText(it.priceTicks()), "quantity", market.quantityText(it.quantityLots()),
-                "executed_quantity", market.quantityText(it.executedLots()),
-                "filled_quantity", market.quantityText(it.executedLots()),
-                "remaining_quantity", market.quantityText(it.remainingLots()), "keeps_priority", it.keepsPriority());
+            case OrderChange.Amended it -> amended(report, market, it);
             case OrderChange.Triggered it -> order("triggered", report, market, "client_order_id", orNull(it.clientOrderId()),
                 "stop_price", market.priceText(it.stopPriceTicks()), "last_price", market.priceText(it.lastPriceTicks()));
             case OrderChange.Prevented it -> order("prevented", report, market, "prevented_match_id", it.matchId(),
@@ -103,6 +99,19 @@ final class UserMessages {
         if (order.entry().orderListId() != 0) {
             message.put("order_list_id", Long.toString(order.entry().orderListId()));
             message.put("is_pending", order.isPending());
+        }
+        return message;
+    }
+
+    private static Map<String, Object> amended(final OrderReport report, final Instrument market, final OrderChange.Amended it) {
+        final Map<String, Object> message = order("amended", report, market, "client_order_id", orNull(it.clientOrderId()),
+            "price", market.priceText(it.priceTicks()), "quantity", market.quantityText(it.quantityLots()),
+            "executed_quantity", market.quantityText(it.executedLots()),
+            "filled_quantity", market.quantityText(it.executedLots()),
+            "remaining_quantity", market.quantityText(it.remainingLots()), "keeps_priority", it.keepsPriority());
+        final NewOrder terms = report.order().terms();
+        if (terms.stopPriceTicks() > 0 && terms.trailingDeltaBasisPoints() == 0) {
+            message.put("stop_price", market.priceText(terms.stopPriceTicks()));
         }
         return message;
     }

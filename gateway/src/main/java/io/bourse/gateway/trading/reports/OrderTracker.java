@@ -166,10 +166,15 @@ public final class OrderTracker {
             return false;
         }
         if (parsed.isExact()) {
-            return known.precedes(parsed.stamp().number());
+            return known.precedes(parsed.stamp().number()) && !movesTrigger(known, parsed);
         }
         // The report of an end has the executed quantity, which earlier reports cannot imply.
         return !known.isImplied() || !(parsed.change() instanceof OrderChange.Closed);
+    }
+
+    private static boolean movesTrigger(final OrderState known, final OrderReport parsed) {
+        return parsed.change() instanceof OrderChange.Amended && known.terms().trailingDeltaBasisPoints() == 0 &&
+            known.terms().stopPriceTicks() != parsed.order().terms().stopPriceTicks();
     }
 
     private void put(final OrderState order) {

@@ -108,6 +108,7 @@ public enum TradingCode implements ErrorCode {
     SBE_UNKNOWN(http(400)),
     SESSION_BLOCKED(http(403), "The session is blocked."),
     STALE_INDEX(http(409), "The index price is stale. Only cancels and reduce-only orders are accepted until it recovers."),
+    TERMS_CHANGED(http(409)),
     TOO_MANY_OPEN_ORDERS(http(422).filter("MAX_NUM_ORDERS").fix(FixReason.EXCEEDS_LIMIT).futures(-2025)
         .general(GeneralError.OPERATION_REJECTED),
         "The account has reached its limit of open orders."),

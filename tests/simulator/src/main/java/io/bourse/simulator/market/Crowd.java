@@ -1,5 +1,6 @@
 package io.bourse.simulator.market;
 
+import io.bourse.derivatives.OrderPreview;
 import io.bourse.derivatives.WalletView;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.MassQuoteRequest;
@@ -13,6 +14,7 @@ import io.bourse.engine.Pricing;
 import io.bourse.engine.Quote;
 import io.bourse.engine.SelfTradePrevention;
 import io.bourse.engine.TimeInForce;
+import io.bourse.engine.book.Side;
 import io.bourse.simulator.host.Scheduler;
 
 import java.util.Comparator;
@@ -59,7 +61,10 @@ final class Crowd {
         final long lots = venue.lots(account, market);
         if (lots == 0) {
             final long wantedLots = fund(account, market, trueTicks);
-            enter(account, market, wantedLots, trueTicks);
+            enter(account, market, affordable(account, market, wantedLots), trueTicks);
+        } else if (venue.hasPositionRequests() && scheduler.chance(0.05)) {
+            final long distance = Long.signum(lots) * Math.round(trueTicks * random.nextDouble(0.002, 0.08));
+            venue.run(account, it -> venue.perpetuals.setExits(it, market, lots, trueTicks + distance, trueTicks - distance));
         } else if (scheduler.chance(0.15)) {
             venue.order(account, exit(market, lots, trueTicks));
         } else if (scheduler.chance(0.3)) {
@@ -67,6 +72,15 @@ final class Crowd {
         } else {
             audit.tryProtection(account, market);
         }
+    }
+
+    /** Some traders ask first how large their order can be. */
+    private long affordable(final long account, final int market, final long lots) {
+        if (!venue.hasPositionRequests() || !scheduler.chance(0.1)) {
+            return lots;
+        }
+        final OrderPreview.Draft draft = new OrderPreview.Draft(market, lots > 0 ? Side.BUY : Side.SELL, 0, 0, 0, false);
+        return Long.signum(lots) * Math.max(1, venue.perpetuals.preview(account, draft).lotsMax());
     }
 
     /** A newcomer takes over the whole position of somebody who has won, and leaves after a while. */

@@ -131,6 +131,11 @@ final class Venue {
         return run(account, it -> engine.newOrderList(it, list));
     }
 
+    /** Whether the rules have previews, and set the exits of a position in one command. */
+    boolean hasPositionRequests() {
+        return engine.rules().since(RuleLevel.V0_13);
+    }
+
     void cancelAll(final long account, final int market) {
         run(account, it -> engine.cancelAll(it, market, Engine.ANY_SIDE, 0));
     }

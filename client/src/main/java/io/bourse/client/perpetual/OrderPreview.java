@@ -1,0 +1,25 @@
+package io.bourse.client.perpetual;
+
+import io.bourse.client.Instrument;
+import io.bourse.schema.OrderPreviewReplyDecoder;
+import io.bourse.schema.ResultCode;
+
+/**
+ * What the rules of margin say about an order that has not been sent.
+ *
+ * @param code                  why the order or one of its fills would be refused; else OK
+ * @param lotsMax               the largest quantity that would pass, with room for a small move of the price
+ * @param cost                  the part of the available margin that the order would take, in minor units
+ * @param liquidationMicroTicks of the position after the order, in millionths of a tick; 0 for none
+ */
+public record OrderPreview(ResultCode code, long lotsMax, long cost, long liquidationMicroTicks) {
+    /** Reads a reply. */
+    public static OrderPreview of(final OrderPreviewReplyDecoder reply) {
+        return new OrderPreview(reply.resultCode(), reply.maxLots(), reply.cost(), reply.liquidationMicroTicks());
+    }
+
+    /** The liquidation price as a decimal. */
+    public String liquidationPriceText(final Instrument instrument) {
+        return Holding.priceText(instrument, liquidationMicroTicks);
+    }
+}
