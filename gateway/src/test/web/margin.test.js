@@ -1,25 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { closingOrder, countdown, holdings, largestQuantity, onStep, unitCost } from '../../main/resources/web/margin.js';
-
-const BUY = { isBuy: true, price: 100, mark: 100, leverage: 10, feePpm: 0 };
-const BRACKETS = [{ max_leverage: 20, notional_cap: '1000' }, { max_leverage: 10, notional_cap: '5000' }];
-
-test('an order needs its margin and its open loss', () => {
-  assert.deepEqual([unitCost(BUY), unitCost({ ...BUY, price: 110 }), unitCost({ ...BUY, isBuy: false, price: 95 })], [10, 21, 15]);
-});
-
-test('the largest order fits the money and the bracket, and may close the opposite position', () => {
-  assert.deepEqual([[100, 0], [9000, 5], [-3, -7]].map(([money, held]) => largestQuantity(BUY, money, held, BRACKETS)), [10, 45, 7]);
-});
+import { countdown, holdings, onStep } from '../../main/resources/web/margin.js';
 
 test('a quantity is rounded down, but loses no step to binary fractions', () => {
   assert.deepEqual([onStep(0.3, '0.1'), onStep(0.0149, '0.005'), onStep(-1, '1')], ['0.3', '0.01', '0']);
-});
-
-test('a short is closed by a reduce-only buy', () => {
-  assert.deepEqual(closingOrder({ market: 'A_B-PERP', position_quantity: '-1.5' }),
-    { market: 'A_B-PERP', side: 'BUY', type: 'MARKET', quantity: '1.5', reduce_only: true });
 });
 
 test('the countdown stops at zero', () => assert.deepEqual([countdown(3_723_000), countdown(-5)], ['01:02:03', '00:00:00']));

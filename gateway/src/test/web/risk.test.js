@@ -1,29 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isStopTooLate, liquidationAfter, marginRatio, priceForReturn, profitAt, returnAt } from '../../main/resources/web/futures/risk.js';
+import { isStopTooLate, marginRatio, priceForReturn, profitAt, returnAt } from '../../main/resources/web/futures/risk.js';
 
 // The example of docs/clients/perpetuals.md
-const BRACKETS = [{ maintenance_ppm: 25_000, deduction: '0' }, { maintenance_ppm: 50_000, deduction: '2500' }];
 const NONE = { market: 'A_B-PERP', position_quantity: '0', margin_mode: 'CROSS', leverage: 10 };
 const LONG = { ...NONE, position_quantity: '2000', entry_price: '100', mark_price: '100', maintenance_margin: '7500' };
 const ISOLATED = { ...LONG, margin_mode: 'ISOLATED', isolated_balance: '20000', unrealised_profit: '0' };
 
 const account = (...positions) => ({ wallets: [{ asset: 'B', equity: '25000' }], positions });
-const after = (quantity, position, ...held) =>
-  liquidationAfter({ quantity, price: 100, feePpm: 0 }, position, account(...held), BRACKETS).toFixed(2);
-
-test('the liquidation price of a new position uses the bracket in which it would end', () => {
-  assert.deepEqual([2000, -2000, 1100, 100].map((quantity) => after(quantity, NONE)), ['90.79', '108.33', '79.25', '0.00']);
-});
-
-test('an order may reduce, close or reverse a position', () => {
-  assert.deepEqual([-900, -2000, -4000].map((quantity) => after(quantity, LONG, LONG)), ['79.25', '0.00', '108.33']);
-  assert.deepEqual([2000, -1000, -3000].map((quantity) => after(quantity, ISOLATED, ISOLATED)), ['94.08', '92.31', '107.14']);
-});
 
 test('only the other cross positions of the asset use the same margin', () => {
   const others = [{ ...LONG, market: 'C_B-PERP' }, { ...LONG, market: 'A_D-PERP' }, { ...ISOLATED, market: 'E_B-PERP' }];
-  assert.equal(after(2000, NONE, ...others), '94.74');
   assert.deepEqual([marginRatio(LONG, account(LONG, ...others)), marginRatio(ISOLATED, account(ISOLATED))], [60, 37.5]);
 });
 

@@ -4,7 +4,7 @@ import { texts as de } from '../../main/resources/web/texts/de.js';
 import { texts as en } from '../../main/resources/web/texts/en.js';
 import { texts as zh } from '../../main/resources/web/texts/zh.js';
 
-/** Error texts are optional. The server's message is the fallback. */
+/** English falls back on the server's message, so it needs fewer error texts. */
 const OPTIONAL = 'errors';
 
 function sameKeys(a, b, path = '') {
@@ -23,3 +23,8 @@ function sameKeys(a, b, path = '') {
 }
 
 test('every language has every text', () => [de, zh].forEach((other) => sameKeys(en, other)));
+
+test('the translations explain the same errors, and all that English does', () => {
+  assert.deepEqual(Object.keys(de.errors).sort(), Object.keys(zh.errors).sort());
+  assert.deepEqual(Object.keys(en.errors).filter((code) => !(code in de.errors)), []);
+});

@@ -25,7 +25,6 @@ test('options are sent only with the orders that show them', () => {
   assert.deepEqual(order({ ...all, pricing: 'SLIDE', price: '150', postOnly: true }).order,
     { ...common, type: 'LIMIT_MAKER', price: '150', pricing: 'SLIDE' });
   assert.deepEqual(order({ ...all, kind: 'TRAILING_STOP' }).order, { ...common, type: 'STOP_LOSS', trailing_delta: 100, stop_price: '140' });
-  assert.equal(exitsOf(ticket({ ...all, loss: '100' }), MARKET).problem, 'noExits');
 });
 
 test('in an auction an order is valued at its limit, not at the book', () => {
@@ -98,7 +97,7 @@ test('a share of the balance is never more than it pays for', () => {
   assert.equal(shareOf(100, ticket({ price: '150' }), MARKET, undefined, BOOK), null);
 });
 
-test('take profit and stop lie on their sides of the price, and one cancels the other', () => {
+test('take profit and stop close the entry, and one cancels the other', () => {
   const exits = (fields) => exitsOf(ticket({ price: '150', quantity: '2', ...fields }), MARKET);
   const stop = { side: 'SELL', quantity: '2', type: 'STOP_LOSS', stop_price: '140' };
   assert.deepEqual(exits({}).exits, []);
@@ -107,9 +106,8 @@ test('take profit and stop lie on their sides of the price, and one cancels the 
   assert.deepEqual(exits({ profit: '165' }).exits, [{ side: 'SELL', quantity: '2', type: 'LIMIT', price: '165' }]);
   assert.deepEqual(exits({ loss: '140' }).exits, [stop]);
   assert.equal(exits({ side: 'SELL', profit: '140', loss: '165' }).exits[1].side, 'BUY');
-  assert.deepEqual(exits({ profit: '149' }), { field: 'profit', problem: 'wrongSide' });
+  assert.equal(exits({ profit: '149' }).exits.length, 1);
   assert.deepEqual(exits({ loss: '150.001' }), { field: 'loss', problem: 'offGrid', values: '0.01' });
-  assert.deepEqual(exits({ side: 'SELL', loss: '140' }), { field: 'loss', problem: 'wrongSide' });
   assert.equal(exits({ kind: 'MARKET', price: '', loss: '140' }).exits.length, 1);
   assert.deepEqual(exits({ kind: 'MARKET', isByAmount: true, amount: '9', loss: '140' }).exits, []);
 });
@@ -119,9 +117,15 @@ test('of a pair one is a limit and the other a stop beyond the market', () => {
   assert.deepEqual(order(pair).order, { market: 'SOL_USDC', side: 'SELL', type: 'LIMIT_MAKER', price: '165', quantity: '2' });
   assert.deepEqual(exitsOf(ticket(pair), MARKET),
     { listType: 'OCO', exits: [{ side: 'SELL', quantity: '2', type: 'STOP_LOSS', stop_price: '140' }] });
-  assert.deepEqual(exitsOf(ticket({ ...pair, stop: '166' }), MARKET), { field: 'stop', problem: 'wrongPair' });
-  assert.deepEqual(exitsOf(ticket({ ...pair, side: 'BUY' }), MARKET), { field: 'stop', problem: 'wrongPair' });
   assert.equal(exitsOf(ticket({ ...pair, stop: '' }), MARKET).problem, 'missing');
+});
+
+test('a linked order on the unusual side is pointed out on spot, and left to the exchange in a perpetual', () => {
+  const kinds = (fields) => ticketWarnings(ticket({ price: '150', quantity: '2', ...fields }), MARKET, BOOK).map(({ kind }) => kind);
+  assert.deepEqual([{ profit: '149' }, { side: 'SELL', loss: '140' }, { profit: '165', loss: '140' }, { market: 'A_B-PERP', profit: '149' }].map(kinds),
+    [['wrongSide'], ['wrongSide'], [], []]);
+  assert.deepEqual([{ kind: 'OCO', side: 'SELL', stop: '166' }, { kind: 'OCO', stop: '140' }, { kind: 'OCO', stop: '166' }].map(kinds),
+    [['wrongPair'], ['wrongPair'], []]);
 });
 
 test('the first order is small and trades at once', () => {

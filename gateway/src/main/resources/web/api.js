@@ -7,17 +7,20 @@ const NOTHING_DONE = ['NO_LEADER', 'BUSY'];
 const RETRY_MS = 300;
 const RETRY_FOR_MS = 5000;
 
+/** How far the exchange's clock is ahead of the browser's, less up to a second. */
+let clockOffsetMs = 0;
+
+/** The time of the exchange. The browser's own clock may be wrong by any amount. */
+export const exchangeNowMs = () => Date.now() + clockOffsetMs;
+
 export class ApiError extends Error {
   constructor(status, code, reason, answer) {
     super(reason);
     this.status = status;
     this.code = code;
     this.answer = answer;
-  }
-
-  /** Whether the request may have been executed despite the error. */
-  get isOpen() {
-    return ['TIMEOUT', 'OFFLINE', 'OUTCOME_UNKNOWN', 'INTERNAL'].includes(this.code);
+    /** Whether the request may have changed something despite the error (docs/clients/retries.md). */
+    this.isOpen = false;
   }
 }
 
@@ -47,7 +50,8 @@ export async function call(method, path, { query = {}, body = /** @type {object 
       return answer;
     }
     if (!NOTHING_DONE.includes(answer.code) || Date.now() > retryUntilMs) {
-      throw new ApiError(status, answer.code ?? 'ERROR', answer.reason ?? String(status), answer);
+      const isOpen = method !== 'GET' && (status === 0 || status >= 500) && ![...NOTHING_DONE, 'STORAGE_LOW'].includes(answer.code);
+      throw Object.assign(new ApiError(status, answer.code ?? 'ERROR', answer.reason ?? String(status), answer), { isOpen });
     }
     await new Promise((resolve) => { setTimeout(resolve, RETRY_MS); });
   }
@@ -56,10 +60,12 @@ export async function call(method, path, { query = {}, body = /** @type {object 
 async function send(url, options) {
   try {
     const response = await fetch(url, options);
+    const timeMs = Date.parse(response.headers.get('Date'));
+    clockOffsetMs = timeMs ? timeMs - Date.now() : clockOffsetMs;
     return { isOk: response.ok, status: response.status, answer: await response.json() };
   } catch (error) {
     const code = error.name === 'TimeoutError' ? 'TIMEOUT' : 'OFFLINE';
-    throw new ApiError(0, code, code);
+    return { isOk: false, status: 0, answer: { code, reason: code } };
   }
 }
 
@@ -89,14 +95,8 @@ export const api = {
   balances: () => own.get('user/balances'),
   orders: () => own.get('orders', { limit: 1000 }),
   history: (limit = 200) => own.get('orders', { status: 'all', limit }),
-  createOrder: (order) => own.post('order', order),
-  createOrderList: (list) => own.post('order/list', list),
-  amendOrder: (orderId, change) => own.post('order', { order_id: orderId, ...change }, 'PUT'),
   cancelOrder: (orderId) => own.delete('order', { order_id: orderId }),
   cancelAll: (market) => own.delete('orders', { market }),
-  deposit: (asset, quantity, key) => own.post('user/deposit', { asset, quantity, idempotency_key: key }),
-  withdraw: (asset, quantity, key, addressId) =>
-    own.post('user/withdraw', { asset, quantity, idempotency_key: key, ...(addressId && { address_id: addressId }) }),
   fills: (market, limit = 100) => own.get('user/trades', { market, limit }),
   ownMarkets: () => own.get('user/markets', ALL_MARKETS),
   logInOptions: () => get('session/options'),

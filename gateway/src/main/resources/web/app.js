@@ -1,6 +1,7 @@
 // Entry point of the trading page: selects a market, subscribes to its data and renders the views.
 
 import { api } from './api.js';
+import { isLookedUp, openAttempts, send } from './attempts.js';
 import { INTERVALS } from './bars.js';
 import { Book } from './book.js';
 import { brand, languageChoice, revealCurrentLink } from './controls.js';
@@ -11,7 +12,7 @@ import { isPerpetual } from './margin.js';
 import { changed, dismiss, drawWith, state } from './state.js';
 import { Stream } from './stream.js';
 import { t } from './texts.js';
-import { begin, edit, isDemo, loadFills, loadRates, newTicket } from './trading.js';
+import { act, begin, edit, isDemo, loadFills, loadRates, newTicket, onOutcome } from './trading.js';
 import { accountButton, accountPanel } from './view-account.js';
 import { depthChart, marketHead, marketList, orderBook, tradeList } from './view-market.js';
 import { orderTicket } from './view-ticket.js';
@@ -226,6 +227,14 @@ function desk() {
       <button type="button" @click=${() => { location.hash = '/wallet'; }}>${t.wallet}</button></nav>`;
 }
 
+/** A request whose outcome is not known stays in sight on every page. */
+function attemptLine(attempt) {
+  const { request } = attempt;
+  const again = () => act(async () => onOutcome(attempt, await send(request)));
+  return html`<p><span>${t.stillOpen(request?.label ?? t.earlierRequest)} ${isLookedUp(attempt) ? t.beingChecked : t.safeToRepeat}</span>
+    ${request && !isLookedUp(attempt) ? html`<button type="button" @click=${again}>${t.tryAgain}</button>` : nothing}</p>`;
+}
+
 function page(account) {
   const text = warning() ?? (state.market || isOnPage() ? null : state.areMarketsRead ? t.noMarketYet : t.loading);
   if (!state.market && !state.areMarketsRead) {
@@ -238,6 +247,7 @@ function page(account) {
       ${isOnPage() ? html`<a class="button" id="desk" href=${`#${state.market?.symbol ?? ''}`}>${t.trade}</a>`
         : html`<a class="button" id="to-wallet" href="#/wallet">${t.wallet}</a>`}${accountButton()}</header>
     <p class="banner" role="status" ?hidden=${!text}>${text ?? nothing}</p>
+    <div class="attempts" role="status">${openAttempts().map(attemptLine)}</div>
     ${state.market ? desk() : isOnPage() ? nothing : html`<main></main>`}${account?.content ?? nothing}
     <footer>${link(brand.terms, t.terms)}${link(brand.support, t.support)}<span>${t.charts} <a href="https://www.tradingview.com/" rel="noopener" target="_blank">TradingView Lightweight
       Charts™</a>, Copyright (c) 2026 TradingView, Inc.</span>${isDemo ? html`<span>${t.simulated}</span>` : nothing}

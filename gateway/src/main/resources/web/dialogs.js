@@ -15,7 +15,7 @@ const PASSWORD_LENGTH_MIN = 8;
 /** A code from a mail is longer than any recovery code. */
 const MAIL_CODE_LENGTH_MIN = 60;
 
-/** A dialog has one of these names, or its own `title` and `body`. */
+/** A dialog has one of these names, or its own `title` and `body`. It closes when an attempt of its `subject` is found done. */
 const DIALOGS = {
   logIn: { title: () => t.logIn, body: logInForm },
   register: { title: () => t.register, body: logInForm },
@@ -26,7 +26,7 @@ const DIALOGS = {
 
 export function dialog() {
   const { dialog: open } = state;
-  return html`<dialog aria-labelledby="dialog-title" @close=${onClosed}>
+  return html`<dialog aria-labelledby="dialog-title" aria-busy=${Boolean(open?.isSending)} @close=${onClosed}>
     ${open ? html`<div class="head"><h2 id="dialog-title">${open.title ?? DIALOGS[open.name].title(open)}</h2><span class="space"></span>
       <button type="button" class="close" aria-label=${t.close} @click=${close}>×</button></div>
       ${(open.body ?? DIALOGS[open.name].body)(open)}<p class="problem" role="alert">${open.problem ?? nothing}</p>` : nothing}</dialog>`;
@@ -83,6 +83,8 @@ export function whenSent(action, next = () => null) {
         changed({ dialog: { name: 'logIn', next: before, problem: t.logInAgain } });
       } else if (state.dialog === sending) {
         turn({ isSending: false, needsCode: ['CODE_NEEDED', 'WRONG_CODE'].includes(error.code), problem: problemOf(error, fields) });
+      } else if (error.verdict !== 'OPEN') {
+        notify(problemOf(error, fields), 'bad');
       }
     }
   };
@@ -92,7 +94,7 @@ function problemOf(error, fields) {
   if (error instanceof DOMException) {
     return error.name === 'InvalidStateError' ? t.passkeyKnown : t.passkeyNotUsed;
   }
-  return error.code === 'NOT_AUTHENTICATED' && fields.password ? t.wrongPassword : error.isOpen ? t.requestOpen : errorText(error);
+  return error.code === 'NOT_AUTHENTICATED' && fields.password ? t.wrongPassword : errorText(error);
 }
 
 async function logIn({ username, password, code }, isNew) {

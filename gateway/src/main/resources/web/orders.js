@@ -26,7 +26,8 @@ export function withReport(state, report) {
     case 'fill': return withFill(state, report);
     // Activation of an exit order is also reported as an amendment.
     case 'amended': return change(() => ({ price: report.price, quantity: report.quantity, filled_quantity: report.filled_quantity,
-      prevented_quantity: less(report.quantity, report.filled_quantity, report.remaining_quantity), is_pending: false }));
+      prevented_quantity: less(report.quantity, report.filled_quantity, report.remaining_quantity), is_pending: false,
+      ...report.stop_price && { stop_price: report.stop_price } }));
     case 'triggered': return change(() => ({ triggered: report.timestamp, stop_price: report.stop_price, is_pending: false }));
     case 'prevented': return change((order) => (
       { prevented_quantity: less(order.quantity, order.filled_quantity, report.remaining_quantity) }));

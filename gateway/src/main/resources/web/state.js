@@ -4,6 +4,7 @@ import { NOTHING } from './orders.js';
 
 const NOTICES_MAX = 4;
 const NOTICE_MS = 9000;
+const ERROR_MS = 20_000;
 
 /** @type {Record<string, any>} */
 export const state = {
@@ -63,10 +64,10 @@ export function changed(change = {}) {
   }
 }
 
-/** Shows a notice, replacing any notice with the same key. Errors stay until they are dismissed. */
+/** Shows a notice, replacing any notice with the same key. Errors stay longer. */
 export function notify(text, kind = 'good', key = text) {
   const others = state.notices.filter((notice) => notice.key !== key);
-  others.push({ key, text, kind, untilMs: kind === 'bad' ? Infinity : Date.now() + NOTICE_MS });
+  others.push({ key, text, kind, untilMs: Date.now() + (kind === 'bad' ? ERROR_MS : NOTICE_MS) });
   changed({ notices: others.slice(-NOTICES_MAX) });
 }
 

@@ -154,8 +154,17 @@ export function ticketWarnings(ticket, market, book, last) {
     isAuction: market.state === 'AUCTION' };
   const { side, stop } = ticket;
   // The limit and the stop of a pair are two orders.
-  return isPair ? [...warningsOf({ side, price }, prices), ...warningsOf({ side, stop }, prices)]
+  const found = isPair ? [...warningsOf({ side, price }, prices), ...warningsOf({ side, stop }, prices)]
     : warningsOf({ side, price, stop: hasStop && stop, exits: hasExits(ticket) ? [ticket.profit, ticket.loss] : [] }, prices);
+  return isPerpetual(ticket.market) || !isReversed(ticket, Number(price || hasStop && stop)) ? found
+    : [...found, { kind: isPair ? 'wrongPair' : 'wrongSide', isSerious: true }];
+}
+
+/** Whether a linked order lies on the unusual side of a price. A spot market accepts that, and then executes it at once. */
+function isReversed(ticket, price) {
+  const sign = ticket.side === 'BUY' ? 1 : -1;
+  const isOn = (wanted, other) => !Number(other) || !price || Math.sign(other - price) === wanted;
+  return KINDS[ticket.kind].isPair ? !isOn(sign, ticket.stop) : hasExits(ticket) && !(isOn(sign, ticket.profit) && isOn(-sign, ticket.loss));
 }
 
 /** Formats the maximum fee in the received asset. */
@@ -191,41 +200,26 @@ function checked(ticket, field, decimals, step) {
 
 /**
  * Builds the linked orders. Returns `{exits, listType}`, or an error as `orderOf` does. Exit orders close the position, and two
- * of them form an OCO pair. For an OCO ticket the linked order is the stop. The exits of a perpetual watch its `mark` price, and
- * must not have been reached by it.
+ * of them form an OCO pair. For an OCO ticket the linked order is the stop. The exchange decides whether their prices suit
+ * the entry.
  */
-export function exitsOf(ticket, market, mark = '') {
+export function exitsOf(ticket, market) {
   const units = unitsOf(market);
   const isBuy = ticket.side === 'BUY';
-  const entry = orderPrice(ticket, units) ?? parse(mark, units.priceDecimals);
   if (KINDS[ticket.kind].isPair) {
     const stop = checked(ticket, 'stop', units.priceDecimals, units.tick);
     if (stop.problem) {
       return stop;
     }
-    const isAbove = parse(stop.text, units.priceDecimals) > entry;
-    if (isAbove !== isBuy) {
-      return { field: 'stop', problem: 'wrongPair' };
-    }
     const quantity = shortText(parse(ticket.quantity, units.quantityDecimals), units.quantityDecimals);
     return { listType: 'OCO', exits: [{ side: ticket.side, quantity, type: 'STOP_LOSS', stop_price: stop.text }] };
   }
   const fields = hasExits(ticket) ? ['profit', 'loss'].filter((field) => ticket[field].trim()) : [];
-  if (fields.length && (pricingOf(ticket) !== 'FIXED' || canHaveMinimum(ticket) && ticket.minimum)) {
-    return { field: fields[0], problem: 'noExits' };
-  }
   const exits = [];
   for (const field of fields) {
     const price = checked(ticket, field, units.priceDecimals, units.tick);
     if (price.problem) {
       return price;
-    }
-    const isAbove = parse(ticket[field], units.priceDecimals) > entry;
-    if (entry && isAbove !== (isBuy === (field === 'profit'))) {
-      return { field, problem: 'wrongSide' };
-    }
-    if (Number(mark) && isAbove !== (Number(price.text) > Number(mark))) {
-      return { field, problem: 'reached' };
     }
     const quantity = shortText(parse(ticket.quantity, units.quantityDecimals), units.quantityDecimals);
     const common = { side: isBuy ? 'SELL' : 'BUY', quantity };

@@ -1,11 +1,12 @@
 // The user's session, trading requests and execution reports.
 
-import { api, identify, newId } from './api.js';
-import { decimalsOf, shortText } from './decimals.js';
-import { language, number, padded } from './locale.js';
+import { api, identify } from './api.js';
+import { resumeAttempts, send } from './attempts.js';
+import { shortText } from './decimals.js';
+import { language, number } from './locale.js';
 import { isPerpetual } from './margin.js';
-import { sumOf } from './numbers.js';
-import { isOpen, isStop, NOTHING, summary, withPastFills, withPastOrders, withReport } from './orders.js';
+import { describe, tellFill, tellOrder, tellPayment } from './notices.js';
+import { isStop, NOTHING, withPastFills, withPastOrders, withReport } from './orders.js';
 import { FAR_PERCENT } from './review.js';
 import { changed, dismiss, notify, state, store, stored } from './state.js';
 import { errorText, t } from './texts.js';
@@ -13,9 +14,12 @@ import { emptyTicket, estimate, exitsOf, orderOf, ticketWarnings, unitsOf } from
 
 const DEMO_USER = 'bourse.user';
 const SESSION = 'bourse.session';
+/** What the page shows after it has been loaded again for another user. */
+const WELCOME = 'bourse.welcome';
 /** Maximum number of markets for which past fills are loaded. */
 const FILL_MARKETS_MAX = 50;
 const RETRY_MS = 2000;
+const STOPS_SHOWN = 10;
 /** A second submit of an unchanged ticket within this time is ignored. */
 const SAME_INTENTION_MS = 700;
 
@@ -33,8 +37,7 @@ let newestRefresh = 0;
 const readFills = new Set();
 /** Orders cancelled from this page. Their cancel reports raise no notice. */
 const asked = new Set();
-/** The order in flight. Its id is reused until the outcome is known, which prevents duplicates. */
-let intent = null;
+let isLeaving = false;
 let lastSentMs = 0;
 
 /** A session expires after 15 minutes without a request. It is kept alive only while the user is active. */
@@ -59,10 +62,15 @@ export function begin(withStream) {
   keepSession();
   const session = stored(SESSION, null, sessionStorage);
   const userId = isDemo ? stored(DEMO_USER, null) : null;
-  enter(session ?? (userId && { userId }));
+  enter(session ?? (userId && { userId }), stored(WELCOME, {}, sessionStorage));
+  store(WELCOME, null, sessionStorage);
   // A session is stored for its tab only, so that it ends with the browser. A new tab asks the others for it.
   tabs.onmessage = ({ data }) => {
-    if (!data && state.user?.token) {
+    if (data?.ended) {
+      if (data.ended === state.user?.token) {
+        leave();
+      }
+    } else if (!data && state.user?.token && !isLeaving) {
       tabs.postMessage(state.user);
     } else if (data && !state.user?.token) {
       enter(data);
@@ -73,23 +81,47 @@ export function begin(withStream) {
   }
 }
 
-/** Sets the current user: a session {token, id, name}, a demo user {userId}, or null. */
-function enter(user) {
-  identify(user);
+const idOf = (user) => user?.id ?? user?.userId ?? null;
+
+/**
+ * Sets the current user: a session {token, id, name}, a demo user {userId}, or null. `welcome` may have a `notice` of a `kind`, a
+ * `dialog` and `isGuided`.
+ */
+function enter(user, welcome = {}) {
   store(SESSION, user?.token ? user : null, sessionStorage);
-  if (user?.userId) {
-    store(DEMO_USER, user.userId);
+  if (!user?.token && (user || state.user)) {
+    store(DEMO_USER, idOf(user));
   }
-  asked.clear();
+  resumeAttempts(idOf(user), { onChange: changed, onOutcome });
+  if (state.user && idOf(state.user) !== idOf(user)) {
+    startAfresh(welcome);
+    return;
+  }
+  identify(user);
   readFills.clear();
-  intent = null;
-  changed({ user, own: NOTHING, rates: new Map(), isHistoryRead: false, problem: null, isGuided: false });
+  changed({ user, own: NOTHING, rates: new Map(), isHistoryRead: false, problem: null, isGuided: Boolean(welcome.isGuided),
+    dialog: welcome.dialog ?? state.dialog });
+  if (welcome.notice) {
+    notify(welcome.notice, welcome.kind);
+  }
   const params = user && (user.token ? { token: user.token } : { user_id: user.userId });
   stream.authenticate(params, onReport, refresh, onRefused);
   if (user?.token) {
     // After a failure, emails keep their language until the next visit.
     api.setLanguage(language).catch(() => {});
   }
+}
+
+/** Loads the page again, so that no view, draft or pending response of one user is left for the next. */
+function startAfresh(welcome) {
+  isLeaving = true;
+  if (state.user.token) {
+    tabs.postMessage({ ended: state.user.token });
+  }
+  store(WELCOME, welcome, sessionStorage);
+  history.replaceState(null, '', location.hash.split('?')[0]);
+  document.body.hidden = true;
+  location.reload();
 }
 
 function onRefused(error) {
@@ -102,39 +134,39 @@ function onRefused(error) {
 
 /** Clears the user after the exchange has rejected the identity. */
 function leave() {
-  const hadSession = Boolean(state.user?.token);
-  if (!hadSession) {
-    store(DEMO_USER, null);
-  }
-  enter(null);
-  if (hadSession) {
-    notify(t.sessionOver, 'bad');
-    changed({ dialog: state.dialog && { name: 'logIn', problem: t.sessionOver } });
+  if (!isLeaving) {
+    const dialog = state.dialog && { name: 'logIn', problem: t.sessionOver };
+    enter(null, state.user?.token ? { notice: t.sessionOver, kind: 'bad', dialog } : {});
   }
 }
 
 /** Creates a demo user with play money. */
 export async function startDemo() {
   const { user_id: userId } = await api.createUser();
-  enter({ userId });
-  changed({ isGuided: true });
+  enter({ userId }, { isGuided: true });
 }
 
 /** Handles a login response. A new user is shown the first steps. */
 export function enterSession({ token, user_id: id, username: name }, isNew = false) {
-  enter({ token, id, name });
-  dismiss(t.sessionOver);
   if (isNew) {
     location.hash = '/start';
   }
+  enter({ token, id, name });
+  dismiss(t.sessionOver);
 }
 
-export async function logOut() {
-  if (state.user?.token) {
-    await api.logOut().catch(() => {});
+/** Logs out after a request that ends the session. If that fails, the user stays. */
+export async function logOutBy(request, welcome = {}) {
+  isLeaving = true;
+  try {
+    await request();
+  } finally {
+    isLeaving = false;
   }
-  enter(null);
+  enter(null, welcome);
 }
+
+export const logOut = (welcome = {}) => logOutBy(() => state.user?.token && api.logOut().catch(() => {}), welcome);
 
 /** Reads orders and balances when the private stream begins; reports that come meanwhile are applied to what was read. */
 async function refresh() {
@@ -153,7 +185,6 @@ async function refresh() {
     changed({ own: reports.reduce(withReport, { ...state.own, orders: orders.reverse(), balances }), isHistoryRead: false });
     before.filter((order) => !state.own.orders.some((each) => each.order_id === order.order_id))
       .forEach((order) => notify(t.endedOrder(order.order_id)));
-    settle();
     loadRates();
     changed({ paymentCount: state.paymentCount + 1 });
     readFills.clear();
@@ -250,61 +281,32 @@ function onReport(report) {
   }
 }
 
-/** The change of the balance tells of every payment, whether a network, an operator or a correction has made it. */
-function tellPayment({ cause, asset, available, locked }, before) {
-  const tell = { DEPOSIT: t.deposited, WITHDRAWAL_SETTLED: t.paidOut, WITHDRAWAL_REJECTED: t.notPaidOut }[cause];
-  if (tell) {
-    const amount = sumOf(cause === 'DEPOSIT' ? [available, `-${before.available}`] : [before.locked, `-${locked}`]);
-    if (Number(amount) > 0) {
-      notify(tell(number(amount), asset), cause === 'WITHDRAWAL_REJECTED' ? 'bad' : 'good');
-    }
-  }
-}
-
 function onOrderReport(report, before) {
-  if (report.order_status !== 'NEW' && !asked.has(report.order_id) &&
-      before.orders.some((order) => order.order_id === report.order_id)) {
+  if (report.order_status !== 'NEW' && !asked.has(report.order_id) && report.close_reason !== 'REPLACED' &&
+      before.orders.some((order) => order.order_id === report.order_id && !order.is_pending)) {
     notify(t.endedOrder(report.order_id));
   }
-  if (report.client_order_id && report.client_order_id === intent?.id) {
-    settle();
-  }
 }
 
-/** Looks up an order whose response was lost. An order that is not found may still be in flight. */
-async function settle() {
-  const lost = intent;
-  if (!lost || state.isSending) {
-    return;
+/** Tells an outcome that has become known late, and clears its form, so that the next press cannot be meant as a retry. */
+export function onOutcome({ kind, subject, request }, result) {
+  const label = request?.label ?? t.earlierRequest;
+  const text = result ? t.carriedOut(label) : t.notCarriedOut(label);
+  if (!result || kind === 'setting' || !tellOrder(result, request?.body.list_type)) {
+    notify(text, result ? 'good' : 'bad', subject);
   }
-  const order = (await api.history().catch(() => [])).find((each) => each.client_order_id === lost.id);
-  if (order && lost === intent && !state.isSending) {
-    intent = null;
-    if (state.ticket === lost.ticket) {
+  if (state.dialog?.subject === subject && !state.dialog.isSending) {
+    changed({ dialog: result ? null : { ...state.dialog, problem: text } });
+  }
+  if (state.ticket && subjectOf(state.ticket) === subject && !state.isSending) {
+    if (result) {
       placed();
+    } else {
+      changed({ problem: { text } });
     }
-    notify(isOpen(order) ? t.resting(describe(order)) : t.endedOrder(order.order_id), 'good', order.order_id);
-    await futuresOf(lost.ticket)?.protect(lost.ticket);
   }
-}
-
-/** One notice for all fills of an order that come together. */
-function tellFill(fill) {
-  const isShown = state.notices.some((notice) => notice.key === `fill ${fill.order_id}`);
-  tellFills(fill, isShown ? state.own.fills.filter((each) => each.order_id === fill.order_id) : [fill]);
-}
-
-function tellFills(order, fills) {
-  const market = state.markets.find((each) => each.symbol === order.market);
-  if (!market) {
-    return;
-  }
-  const decimals = decimalsOf(market.tick_size);
-  const { quantity, price } = summary(fills, decimals);
-  const exact = padded(price, decimals);
-  const tell = order.side === 'BUY' ? t.bought : t.sold;
-  dismiss(order.order_id);
-  notify(tell(number(quantity), market.base, fills.length > 1 ? t.onAverage(exact) : exact), 'good', `fill ${order.order_id}`);
+  changed({ paymentCount: state.paymentCount + 1 });
+  state.futures?.onConnected();
 }
 
 /** Updates the ticket and clears its error. */
@@ -312,8 +314,9 @@ export function edit(change) {
   changed({ ticket: { ...state.ticket, ...change }, problem: null });
 }
 
+const subjectOf = ({ market, side }) => `ticket ${market} ${side}`;
+
 function placed() {
-  intent = null;
   lastSentMs = Date.now();
   edit({ quantity: '', amount: '', display: '', minimum: '', profit: '', loss: '' });
   changed({ isGuided: false });
@@ -324,7 +327,7 @@ const futuresOf = (ticket) => (isPerpetual(ticket.market) ? state.futures : null
 export const warnings = () => [...ticketWarnings(state.ticket, state.market, state.book, state.trades[0]?.price),
   ...futuresOf(state.ticket)?.ticketWarnings() ?? []];
 
-export const warningText = ({ kind, price, text }) => text ?? (kind === 'far' ? t.far(FAR_PERCENT) : t.distant(number(price)));
+export const warningText = ({ kind, price, text }) => text ?? t.problems[kind] ?? (kind === 'far' ? t.far(FAR_PERCENT) : t.distant(number(price)));
 
 export function valueText() {
   const { ticket, market, book } = state;
@@ -350,7 +353,7 @@ export async function submit(isConfirmed = false) {
     return;
   }
   const { order, ...problem } = orderOf(ticket, market, Date.now());
-  const { exits, listType, ...exitProblem } = order ? exitsOf(ticket, market, futuresOf(ticket)?.markPrice()) : {};
+  const { exits, listType, ...exitProblem } = order ? exitsOf(ticket, market) : {};
   if (!exits) {
     changed({ problem: order ? exitProblem : problem });
     return;
@@ -358,72 +361,34 @@ export async function submit(isConfirmed = false) {
   if (!isConfirmed && askFirst(order, valueText(), warnings(), () => submit(true))) {
     return;
   }
-  const content = JSON.stringify([order, ...exits]);
-  if (intent?.content === content) {
-    // The previous response was lost. Look up the order first: if it has closed, a retry would place it again.
-    await settle();
-    if (!intent || state.isSending || state.ticket !== ticket) {
-      return;
-    }
-  }
-  intent = { content, ticket, id: intent?.content === content ? intent.id : newId() };
   changed({ isSending: true, problem: null });
   try {
-    const answer = await create({ ...order, client_order_id: intent.id }, exits, listType);
+    const { market: symbol, ...first } = order;
+    const answer = await send({ subject: subjectOf(ticket), label: describe(order), ...exits.length
+      ? { kind: 'list', path: 'order/list', body: { market: symbol, list_type: listType, orders: [first, ...exits] } }
+      : { kind: 'order', path: 'order', body: order } });
     if (state.ticket === ticket) {
       placed();
     }
-    intent = null;
-    if (exits.length) {
-      const [{ order_id: id }] = answer.orders;
-      notify(listType === 'OCO' ? t.placedPair(id) : t.withExits(id), 'good', id);
-    } else {
-      tellPlaced({ ...order, ...answer }, market);
+    if (!tellOrder({ ...order, ...answer.orders?.[0] ?? answer }, exits.length ? listType : undefined)) {
+      notify(t.carriedOut(describe(order)));
     }
   } catch (error) {
-    onSubmitFailed(error, ticket);
+    onSubmitFailed(error, ticket, exits.length > 0);
   } finally {
     changed({ isSending: false });
   }
 }
 
-function create({ market, ...order }, exits, listType) {
-  return exits.length === 0 ? api.createOrder({ market, ...order })
-    : api.createOrderList({ market, list_type: listType, orders: [order, ...exits] });
-}
-
-function onSubmitFailed(error, ticket) {
-  const text = error.isOpen ? t.unknownOutcome : errorText(error);
+function onSubmitFailed(error, ticket, hasExits) {
+  const text = errorText(error, hasExits ? t.listErrors[error.code] : undefined);
   if (ticket.market === state.ticket.market) {
     changed({ problem: { text } });
   } else {
-    notify(text, 'bad');
-  }
-  if (!error.isOpen) {
-    intent = null;
+    notify(text, 'bad', subjectOf(ticket));
   }
   if (error.status === 401) {
     leave();
-  }
-}
-
-/** An order in words, such as: Buy 2 SOL at 150.50. */
-function describe({ market: symbol, side, quantity, price }) {
-  const market = state.markets.find((each) => each.symbol === symbol);
-  return t.orderText(side === 'BUY' ? t.buy : t.sell, number(quantity), market.base,
-    Number(price) ? number(price, decimalsOf(market.tick_size)) : null);
-}
-
-function tellPlaced(answer, market) {
-  const id = answer.order_id;
-  if (answer.fills.length) {
-    tellFills(answer, answer.fills);
-  }
-  if (answer.order_status === 'NEW') {
-    const isParked = /STOP|PROFIT/.test(answer.order_type);
-    notify((isParked ? t.parked : t.resting)(describe(answer)), 'good', id);
-  } else if (answer.order_status.startsWith('EXPIRED')) {
-    notify(answer.fills.length ? t.restExpired(id, number(answer.remaining_quantity), market.base) : t.expired(id), 'bad', id);
   }
 }
 
@@ -432,33 +397,44 @@ export async function act(action) {
   try {
     await action();
   } catch (error) {
-    notify(error.isOpen ? t.requestOpen : errorText(error), 'bad');
+    notify(errorText(error), 'bad');
     if (error.status === 401) {
       leave();
     }
   }
 }
 
-/** Cancels an order without a notice of its end. */
-export function cancelQuietly(orderId) {
-  asked.add(orderId);
-  return api.cancelOrder(orderId);
-}
+/** The end of these orders raises no notice. */
+export const expectEnd = (orders) => orders.forEach((order) => asked.add(order.order_id));
 
 export const cancel = (orderId) => act(async () => {
-  await cancelQuietly(orderId);
+  asked.add(orderId);
+  await api.cancelOrder(orderId);
   notify(t.cancelled(orderId), 'good', orderId);
 });
 
-export const cancelAll = (market) => act(async () => {
-  state.own.orders.filter((order) => order.market === market).forEach((order) => asked.add(order.order_id));
-  const { count } = await api.cancelAll(market);
-  notify(t.cancelledAll(count));
-});
+/** Asks first if a stop or an exit would go too. */
+export function cancelAll(market) {
+  const orders = () => state.own.orders.filter((order) => order.market === market);
+  const action = async () => {
+    expectEnd(orders());
+    const { count } = await api.cancelAll(market);
+    notify(t.cancelledAll(count));
+  };
+  const protective = orders().filter((order) => isStop(order) || order.reduce_only || order.is_pending);
+  if (protective.length) {
+    const lines = protective.slice(0, STOPS_SHOWN).map((order) => [`${t.kinds[order.order_type]} ${number(order.stop_price ?? order.price)}`,
+      order.close_position ? t.wholePosition : number(order.quantity)]);
+    changed({ dialog: { name: 'review', lines: [[t.openOrders, orders().length], ...lines], warnings: [t.cancelsStops], action } });
+  } else {
+    act(action);
+  }
+}
 
 /** Amends an order. Errors propagate so that the dialog can show them. */
 export async function amend(order, change) {
-  const answer = await api.amendOrder(order.order_id, change);
+  const answer = await send({ kind: 'setting', subject: `amend ${order.order_id}`, label: t.amendTitle(order.order_id), method: 'PUT',
+    path: 'order', body: { order_id: order.order_id, ...change } });
   if (answer.order_status === 'CANCELLED') {
     asked.add(order.order_id);
   }
@@ -466,7 +442,6 @@ export async function amend(order, change) {
 }
 
 export function newTicket(market) {
-  intent = null;
   loadRates();
   changed({ ticket: emptyTicket(market, state.ticket?.side), problem: null });
 }

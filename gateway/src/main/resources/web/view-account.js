@@ -78,14 +78,14 @@ function kind(row) {
   if (row.liquidation) {
     return t.incomeCauses[FORCED_CAUSES[Number(row.strategy_type ?? 0)]];
   }
-  // The limit of a pair is post-only, and an exit is pending at first. To the trader both take a profit.
-  if (row.order_list_id && !isStop(row) && (row.order_type === 'LIMIT_MAKER' && !isEntry(row) || row.is_pending)) {
+  if (row.order_list_id && !isStop(row) && isTarget(row)) {
     return t.kinds.TAKE_PROFIT_LIMIT;
   }
   return isStop(row) && row.trailing_delta ? t.kinds.TRAILING_STOP : t.kinds[row.order_type];
 }
 
-const isEntry = (order) => !order.is_pending && linked(order).some((each) => each.is_pending);
+/** Whether a limit order of a list takes a profit. An entry never waits, only reduces, or has a stop on its own side. */
+const isTarget = (order) => order.is_pending || order.reduce_only || linked(order).some((each) => isStop(each) && each.side === order.side);
 
 /** Formats the trigger price and status of a stop. */
 function trigger(order) {

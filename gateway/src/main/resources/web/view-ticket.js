@@ -190,10 +190,11 @@ function problemText() {
 async function send(event) {
   event.preventDefault();
   if (state.user) {
-    const hasAsked = isPerpetual(state.market.symbol) && state.futures?.asksForMargin();
-    if (hasAsked) {
+    const futures = isPerpetual(state.market.symbol) ? state.futures : null;
+    if (futures?.asksForMargin()) {
       return;
     }
+    await futures?.awaitFigures();
     await submit();
     const { problem } = state;
     if (problem?.field) {

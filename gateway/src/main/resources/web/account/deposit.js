@@ -1,11 +1,12 @@
 // How money gets into the account: an address on a network, a bank transfer, play money, or the operator.
 
-import { api, call, newId, own } from '../api.js';
+import { call, own } from '../api.js';
 import { assetOption } from '../assets.js';
+import { send } from '../attempts.js';
 import { choice, numberField, review } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
-import { state } from '../state.js';
+import { notify, state } from '../state.js';
 import { errorText, t } from '../texts.js';
 import { isDemo } from '../trading.js';
 import { ask, button, card, code, coins, copyButton, filters, qrCode } from './frame.js';
@@ -80,11 +81,10 @@ function byBank(to) {
 
 /** @param {string} asset */
 function playMoney(asset) {
-  const open = () => {
-    // One key for each dialog, so that a retry after a lost response is safe.
-    const key = newId();
-    ask(t.deposit, numberField({ name: 'amount', label: t.amount, unit: asset, isRequired: true }),
-      ({ amount }) => api.deposit(asset, amount, key));
-  };
+  const open = () => ask(t.deposit, numberField({ name: 'amount', label: t.amount, unit: asset, isRequired: true }), async ({ amount }) => {
+    await send({ kind: 'payment', subject: 'deposit', label: `${t.transferTypes.DEPOSIT}, ${coins(amount, asset)}`, path: 'user/deposit',
+      body: { asset, quantity: amount } });
+    notify(t.deposited(number(amount), asset));
+  });
   return html`<div>${button(t.addPlayMoney, open)}</div>`;
 }

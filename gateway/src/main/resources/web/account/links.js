@@ -3,7 +3,7 @@
 import { api, own } from '../api.js';
 import { newPasswordField } from '../dialogs.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
-import { changed, notify } from '../state.js';
+import { notify } from '../state.js';
 import { t } from '../texts.js';
 import { logOut } from '../trading.js';
 import { address, ask, button, card } from './frame.js';
@@ -26,7 +26,5 @@ export const reset = page(t.changePassword, ({ user, code }) => ask(t.changePass
 async ({ newPassword }) => {
   await api.resetPassword({ username: user, mail_code: code, new_password: newPassword });
   location.replace(address('wallet'));
-  await logOut();
-  notify(t.passwordChanged);
-  changed({ dialog: { name: 'logIn' } });
+  await logOut({ notice: t.passwordChanged, dialog: { name: 'logIn' } });
 }));

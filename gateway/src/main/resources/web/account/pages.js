@@ -46,7 +46,7 @@ export function accountPage() {
     <nav aria-label=${t.account}>${names.filter((each) => !OF_LINKS.includes(each)).map((each) => html`<a href=${address(each)}
       aria-current=${each === name ? 'page' : 'false'}>${PAGES[each].title}</a>`)}
       ${isDemo ? [button(t.newDemoUser, () => act(startDemo)), user && !user.token ? logIn() : nothing] : nothing}
-      ${user ? button(t.logOut, logOut) : nothing}</nav>
+      ${user ? button(t.logOut, () => logOut()) : nothing}</nav>
     <main>${isOpen ? content(name) : card(t.account, html`<p>${t.signInHint}</p>`, logIn())}</main></div>` };
 }
 

@@ -7,9 +7,8 @@ import { codeField, newPasswordField } from '../dialogs.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment } from '../locale.js';
 import { createPasskey, hasPasskeys } from '../passkeys.js';
-import { notify } from '../state.js';
 import { t } from '../texts.js';
-import { logOut } from '../trading.js';
+import { logOutBy } from '../trading.js';
 import { ask, button, card, code, copyButton, passwordField, qrCode, rows } from './frame.js';
 
 /** @typedef {import('./frame.js').Row} Row */
@@ -21,13 +20,10 @@ export async function addApp(factor) {
   (values) => own.post('user/second-factor', { secret: factor.secret, code: values.code, password: values.password }));
 }
 
-/** @param {() => void} [onMade] */
-export const makeCodes = (onMade) => ask(t.createCodes, html`<p>${t.recoveryHint}</p>${passwordField()}`,
-  ({ password }) => own.post('user/recovery-codes', { password }), (response) => {
-    onMade?.();
-    return html`<p class="warning">${t.codesOnce}</p>${response.recovery_codes.map(code)}<div class="pair">
-      ${copyButton(response.recovery_codes.join('\n'))}${button(t.saveFile, () => save('recovery-codes.txt', [response.recovery_codes.join('\r\n')]))}</div>`;
-  });
+export const makeCodes = () => ask(t.createCodes, html`<p>${t.recoveryHint}</p>${passwordField()}`,
+  ({ password }) => own.post('user/recovery-codes', { password }),
+  (response) => html`<p class="warning">${t.codesOnce}</p>${response.recovery_codes.map(code)}<div class="pair">
+    ${copyButton(response.recovery_codes.join('\n'))}${button(t.saveFile, () => save('recovery-codes.txt', [response.recovery_codes.join('\r\n')]))}</div>`);
 
 export const enterMailCode = () => ask(t.confirmMail, html`<p>${t.mailSent}</p>
   <label class="field">${t.mailCode}<input name="mail_code" autocomplete="off" required></label>`,
@@ -44,11 +40,8 @@ const addPasskey = (factor) => ask(t.addPasskey, html`<p>${t.passkeyHint}</p>${p
   (values) => createPasskey({ name: clientName(navigator.userAgent), password: values.password, present_code: values.code }));
 
 function changePassword() {
-  ask(t.changePassword, [passwordField(), newPasswordField()], async ({ password, newPassword }) => {
-    await own.post('user/password', { password, new_password: newPassword });
-    await logOut();
-    notify(t.passwordChanged);
-  });
+  ask(t.changePassword, [passwordField(), newPasswordField()], ({ password, newPassword }) =>
+    logOutBy(() => own.post('user/password', { password, new_password: newPassword }), { notice: t.passwordChanged }));
 }
 
 /** @type {import('./frame.js').Page<[Row, Row, Row[], Row[]]>} */
@@ -57,7 +50,7 @@ export const security = {
   load: () => Promise.all([own.get('user/mail'), own.get('user/second-factor'), own.get('user/passkeys'), own.get('sessions')]),
   draw: ([mail, factor, passkeys, sessions]) => [
     card(t.password, html`<p>${t.changeHint}</p>`, button(t.changePassword, changePassword)),
-    card(t.recovery, html`<p>${t.recoveryHint}</p>`, button(t.createCodes, () => makeCodes())),
+    card(t.recovery, html`<p>${t.recoveryHint}</p>`, button(t.createCodes, makeCodes)),
     mail.has_mail ? card(t.mailAddress, html`<p>${mail.mail_address ?? t.mailHint}</p>`,
       [button(t.setMail, setMail), button(t.confirmMail, enterMailCode)]) : nothing,
     card(t.authenticatorApp, html`<p>${factor.is_set ? t.factorOn : t.factorHint}</p>`, factor.is_set
@@ -72,6 +65,6 @@ export const security = {
       [t.device, (row) => clientName(row.client)], [t.ipAddress, (row) => row.address], [t.used, (row) => moment(row.used)],
       [t.actions, (row) => button(t.end, () => ask(t.end, html`<p>${clientName(row.client)}, ${row.address}</p>`,
         () => own.delete(`sessions/${row.session_id}`))), 'buttons'],
-    ] }), button(t.endSessions, () => ask(t.endSessions, nothing, () => own.delete('sessions').then(logOut)))),
+    ] }), button(t.endSessions, () => ask(t.endSessions, nothing, () => logOutBy(() => own.delete('sessions'))))),
   ],
 };

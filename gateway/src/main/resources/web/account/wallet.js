@@ -2,11 +2,13 @@
 
 import { own } from '../api.js';
 import { assetLabel, assetOption, balance } from '../assets.js';
+import { send } from '../attempts.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
 import { holdings, isPerpetual } from '../margin.js';
+import { expectRefund } from '../notices.js';
 import { sumOf } from '../numbers.js';
-import { changed, state } from '../state.js';
+import { changed, notify, state } from '../state.js';
 import { t } from '../texts.js';
 import { futuresAccount } from '../trading.js';
 import { totalColumns } from '../view-account.js';
@@ -116,8 +118,16 @@ export const depositCard = (title, deposits, needed) => card(title, rows({ rows:
 const paymentState = (/** @type {string} */ name) => /** @type {Row} */ (t.paymentStates)[name];
 
 /** @type {(row: Row) => void} */
-const cancel = (row) => ask(t.cancelWithdrawal, html`<p>${coins(row.quantity, row.asset)}</p>`,
-  () => own.delete(`user/withdrawals/${row.withdrawal_id}`));
+const cancel = (row) => ask(t.cancelWithdrawal, html`<p>${coins(row.quantity, row.asset)}</p>`, async () => {
+  const label = `${t.cancelWithdrawal}, ${coins(row.quantity, row.asset)}`;
+  expectRefund(row.asset, row.quantity);
+  await send({ kind: 'setting', subject: `cancel ${row.withdrawal_id}`, label, method: 'DELETE', path: `user/withdrawals/${row.withdrawal_id}`, body: {} });
+  notify(t.carriedOut(label));
+});
+
+/** @type {(transfer: Row, payout?: Row) => string} */
+const statusOf = (transfer, payout) => (payout?.is_cancelled ? t.paymentStates.CANCELLED
+  : [paymentState(payout?.withdrawal_status ?? transfer.transfer_status), payout?.reason].filter(Boolean).join(': '));
 
 /** @param {Row} row */
 function transferType(row) {
@@ -133,7 +143,7 @@ function history(transfers, payouts) {
   return card(t.transfers, rows({ rows: transfers, key: (row) => row.transfer_id, empty: t.noTransfers, columns: [
     [t.time, (row) => moment(row.timestamp)], [t.type, transferType],
     [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
-    [t.status, (row) => [paymentState(payout(row)?.withdrawal_status ?? row.transfer_status), payout(row)?.reason].filter(Boolean).join(': ')],
+    [t.status, (row) => statusOf(row, payout(row))],
     [t.toAddress, (row) => code(payout(row)?.address)], [t.transaction, (row) => code(payout(row)?.transaction_id)],
     [t.actions, (row) => (payout(row)?.is_cancellable ? button(t.cancelWithdrawal, () => cancel(row)) : ''), 'buttons'],
   ] }), transfers.length === PAGE ? linkButton(t.older, 'wallet', { before: transfers[PAGE - 1].transfer_id }) : nothing);

@@ -1,7 +1,8 @@
 // A withdrawal, and the addresses to which one can go.
 
-import { api, call, newId, own } from '../api.js';
+import { call, own } from '../api.js';
 import { assetOption, balance, exact } from '../assets.js';
+import { send } from '../attempts.js';
 import { choice, numberField, review } from '../controls.js';
 import { decimalsOf, parse, shortText } from '../decimals.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
@@ -19,8 +20,7 @@ import { address, ask, button, card, code, coins, filters, rows } from './frame.
  * @typedef {import('./deposit.js').Choice & {addresses: Row[], step: string}} Terms
  */
 
-/** The form. Its key stays until the withdrawal is known to be made, so that sending the same one again is safe. */
-let draft = { asset: '', amount: '', problem: '', sent: '', key: '' };
+let draft = { asset: '', amount: '', problem: '' };
 
 /** @type {import('./frame.js').Page<Terms>} */
 export const withdraw = {
@@ -56,7 +56,7 @@ function form({ assets, asset, networks, bank, addresses, step: assetStep }, que
   const received = amount && amount > units(fee) ? coins(sumOf([draft.amount, `-${fee}`]), asset) : '–';
   const problem = () => (!draft.amount ? t.problems.missing : amount === null || amount % units(step) ? t.problems.offGrid(number(step))
     : amount > units(available) ? t.notAvailable : amount < units(least) || amount <= units(fee) ? t.belowMinimum : '');
-  const send = (/** @type {Event} */ event) => {
+  const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     edit({ problem: problem() });
     if (!draft.problem) {
@@ -67,7 +67,7 @@ function form({ assets, asset, networks, bank, addresses, step: assetStep }, que
     filters('withdraw', choice('asset', t.asset, assets.map(assetOption), asset), to ? choice('to', t.toAddress,
       usable.map((each) => [each.address_id, [each.name, each.network, each.address].filter(Boolean).join(' · ')]), to.address_id) : nothing),
     !to && !isDemo ? html`<p class="warning">${addresses.length ? t.addressWaits : t.addressFirst}</p>` : html`
-    <form class="stack" @submit=${send}><div class="pair">
+    <form class="stack" @submit=${submit}><div class="pair">
       ${numberField({ name: 'amount', label: t.amount, unit: asset, value: draft.amount, onValue: (value) => edit({ amount: value }) })}
       ${button(t.max, () => edit({ amount: shortText(units(available) / units(step) * units(step), scale) }))}</div>
       ${review([[t.available, html`${balance(available, asset)} ${asset}`], [t.minimumAmount, Number(least) ? coins(least, asset) : '–'],
@@ -78,11 +78,10 @@ function form({ assets, asset, networks, bank, addresses, step: assetStep }, que
 /** @param {string} asset @param {Row | undefined} to @param {[string, unknown][]} amounts */
 function confirm(asset, to, amounts) {
   const { amount } = draft;
-  const content = JSON.stringify([state.user.id, asset, amount, to?.address_id]);
-  draft = draft.sent === content ? draft : { ...draft, sent: content, key: newId() };
   const action = async () => {
-    await api.withdraw(asset, amount, draft.key, to?.address_id);
-    edit({ amount: '', sent: '' });
+    await send({ kind: 'payment', subject: 'withdrawal', label: `${t.transferTypes.WITHDRAWAL}, ${coins(amount, asset)}`, path: 'user/withdraw',
+      body: { asset, quantity: amount, address_id: to?.address_id } });
+    edit({ amount: '' });
     notify(t.withdrawn(exact(amount, asset), asset));
     location.hash = address('wallet');
   };

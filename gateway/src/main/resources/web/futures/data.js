@@ -11,12 +11,12 @@ import { t } from '../texts.js';
 
 /** Profit and liquidation prices move with the mark price, without a report. */
 const REFRESH_MS = 3000;
-const NO_ACCOUNT = { user: null, wallets: [], positions: [] };
+const NO_ACCOUNT = { user: null, wallets: [], positions: [], exits: [], event_sequence: 0 };
 
 /** @type {Map<string, Row>} */
 export const perpetuals = new Map();
 
-/** @type {{user: unknown, wallets: Row[], positions: Row[]}} */
+/** @type {{user: unknown, wallets: Row[], positions: Row[], exits: Row[], event_sequence: number}} */
 let read = NO_ACCOUNT;
 let isReading = false;
 let isOutdated = false;
@@ -71,16 +71,24 @@ export function onConnected() {
   refresh();
 }
 
-/** Reads the account, once more if it changes meanwhile. */
-export async function refresh() {
-  isOutdated = true;
+/** @type {(withExits: boolean) => Promise<Omit<typeof read, 'user'>>} */
+async function readAccount(withExits) {
+  const response = await own.get('futures/account');
+  const isHeld = response.positions.some((/** @type {Row} */ each) => Number(each.position_quantity));
+  return { ...response, exits: !isHeld ? [] : withExits ? await own.get('futures/exits') : account().exits };
+}
+
+/** Reads the account, once more if it changes meanwhile. Without a change, only its prices have moved. */
+export async function refresh(hasChanged = true) {
+  isOutdated ||= hasChanged;
   const { user } = state;
   if (isReading || !user) {
     return;
   }
   isReading = true;
+  const withExits = isOutdated;
   isOutdated = false;
-  const response = await own.get('futures/account').catch(() => null);
+  const response = await readAccount(withExits).catch(() => null);
   isReading = false;
   read = response ? { ...response, user } : read;
   changed();
@@ -132,5 +140,5 @@ for (const kind of ['pointerdown', 'pointermove', 'keydown']) {
 }
 export const isPaused = () => Boolean(state.user?.token) && Date.now() - touchedMs > UNATTENDED_MS;
 
-setInterval(() => !document.hidden && !isPaused() && (isOutdated || openPositions().length) && refresh(), REFRESH_MS);
+setInterval(() => !document.hidden && !isPaused() && (isOutdated || openPositions().length) && refresh(false), REFRESH_MS);
 refresh();

@@ -1,17 +1,18 @@
 // The tables of positions, of what they have earned and paid, and of the futures wallets.
 
-import { api } from '../api.js';
 import { balance } from '../assets.js';
+import { send } from '../attempts.js';
 import { review, table } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
-import { closingOrder, marketName, onStep, quoteOf, wholeWallets } from '../margin.js';
+import { marketName, onStep, quoteOf, wholeWallets } from '../margin.js';
+import { describe, tellOrder } from '../notices.js';
 import { changed, notify, state } from '../state.js';
 import { t } from '../texts.js';
 import { emptyTicket } from '../ticket.js';
 import { edit } from '../trading.js';
-import { account, isPaused, ledger, marketOf, openPositions, priceText } from './data.js';
-import { askExits, exitPrices, EXITS, stopWarnings } from './exits.js';
+import { account, isPaused, ledger, marketOf, openPositions, positionOf, priceText } from './data.js';
+import { askExits, EXITS, exitsOf, exitsText, sizeText, stopWarnings } from './exits.js';
 import { ask, askMargin, askTransfer, button } from './forms.js';
 import { marginRatio, returnAt } from './risk.js';
 
@@ -25,27 +26,43 @@ const CAUSES = t.incomeCauses;
 const REASONS = { LIQUIDATION: t.whyLiquidated, TAKEOVER: t.whyLiquidated, DELEVERAGING: t.whyDeleveraged };
 /** The margin ratio of a margin call. */
 const DANGEROUS_PERCENT = 100 / 1.2;
+const ENTRIES_SHOWN = 5;
 
 /** @type {(value: string, text: unknown) => unknown} */
 const signed = (value, text) => html`<span class=${Number(value) < 0 ? 'down' : 'up'}>${text}</span>`;
 
-/** @param {Row} position */
-function close(position) {
-  const order = closingOrder(position);
-  const value = `${number(Math.abs(position.position_quantity * position.mark_price).toPrecision(6))} ${quoteOf(position)}`;
-  ask(t.closePosition, () => review([[t.market, marketName(marketOf(position))], [t.type, t.kinds.MARKET],
-    [order.side === 'BUY' ? t.buy : t.sell, number(order.quantity)], [t.value, value]]), async () => {
-    const response = await api.createOrder(order);
-    if (response.order_status !== 'FILLED') {
+/** @type {(market: string) => string[]} Warns of the orders that could open a position again. */
+const entryWarnings = (market) => state.own.orders
+  .filter((/** @type {Row} */ order) => order.market === market && !order.reduce_only && !order.close_position).slice(0, ENTRIES_SHOWN)
+  .map((/** @type {Row} */ order) => t.staysOpen(describe({ ...order, quantity: order.remaining_quantity })));
+
+/** @param {Row} opened */
+function close(opened) {
+  const { market } = opened;
+  const subject = `close ${market}`;
+  const name = marketName(marketOf(opened));
+  let position = opened;
+  ask(t.closePosition, () => {
+    position = positionOf(market);
+    const value = Math.abs(position.position_quantity * (position.mark_price ?? 0));
+    return review([[t.market, name], [t.type, t.kinds.MARKET], [t.position, sizeText(position)],
+      [t.value, `${number(value.toPrecision(6))} ${quoteOf(position)}`]], entryWarnings(market));
+  }, async () => {
+    const { position_quantity: quantity } = position;
+    const order = await send({ kind: 'order', subject, label: `${t.closePosition}, ${name}`, path: 'order/close', body: { market },
+      seen: { position_quantity: quantity } });
+    tellOrder({ quantity: quantity.replace('-', ''), ...order });
+    if (order.order_status !== 'FILLED') {
       notify(t.notClosed, 'bad');
     }
-  });
+  }, subject);
 }
 
 /** Puts a reduce-only order into the ticket, where its type, price and share can be chosen. @param {Row} position */
 function reduce(position) {
   const market = marketOf(position);
-  const { side, quantity } = closingOrder(position);
+  const side = position.position_quantity > 0 ? 'SELL' : 'BUY';
+  const quantity = position.position_quantity.replace('-', '');
   const fill = () => {
     edit({ ...emptyTicket(market, side), quantity, price: onStep(Number(position.mark_price), market.tick_size), reduceOnly: true });
     changed({ tab: 'trade' });
@@ -79,7 +96,7 @@ export function positionTable() {
   const rows = openPositions().filter(marketOf);
   const price = (/** @type {string} */ name) => (/** @type {Row} */ row) => priceText(row, row[name]);
   const warnings = [...isPaused() ? [t.positionsPaused] : [], ...forcedFill(),
-    ...rows.flatMap((row) => exitPrices(row, 'STOP_LOSS').flatMap((stop) => stopWarnings(row, stop)).map((text) => `${row.market}: ${text}`))];
+    ...new Set(rows.flatMap((row) => exitsOf(row, 'STOP_LOSS').flatMap((stop) => stopWarnings(row, stop.stop_price)).map((text) => `${row.market}: ${text}`)))];
   return [warnings.map((text) => html`<p class="warning">${text}</p>`),
     table({ rows, key: (row) => row.market, empty: t.noPositions, columns: [
       [t.market, (row) => html`<a href=${`#${row.market}`}>${marketName(marketOf(row))}</a><br>${
@@ -92,8 +109,7 @@ export function positionTable() {
         html`${balance(row.unrealised_profit, quoteOf(row))}<br>${number(returnAt(row, Number(row.mark_price)), 2)} %`), 'right'],
       [t.margin, (row) => html`${MODES[row.margin_mode]} ${row.leverage}×<br>${row.margin_mode === 'CROSS' ? nothing
         : button(number(row.isolated_balance, 2), () => askMargin(row, quoteOf(row)), t.margin)}`],
-      ['TP / SL', (row) => button(EXITS.map(({ type }) => exitPrices(row, type).map((each) => number(each)).join('; ') || '–').join(' / '),
-        () => askExits(row), t.exits)],
+      ['TP / SL', (row) => button(EXITS.map(({ type }) => exitsText(row, type)).join(' / '), () => askExits(row), t.exits)],
       [t.actions, (row) => [button(t.reduce, () => reduce(row)), button(t.closePosition, () => close(row))], 'buttons']] })];
 }
 

@@ -37,24 +37,3 @@ export const priceForReturn = (position, percent) =>
 
 /** @type {(isLong: boolean, stop: number, liquidation: number) => boolean} Whether the liquidation comes before the stop loss. */
 export const isStopTooLate = (isLong, stop, liquidation) => stop > 0 && liquidation > 0 && (isLong ? stop <= liquidation : stop >= liquidation);
-
-/**
- * The liquidation price after a fill, or 0 if no price would liquidate the position.
- * @param {{quantity: number, price: number, feePpm: number}} fill The quantity of a sale is negative.
- * @param {Row} position
- * @param {Account} account
- * @param {Row[]} brackets
- */
-export function liquidationAfter({ quantity, price, feePpm }, position, account, brackets) {
-  const held = Number(position.position_quantity);
-  const after = held + quantity;
-  const { equity, maintenance } = backing(position, account);
-  const atFill = equity + held * (price - Number(position.mark_price ?? 0));
-  const kept = held ? Math.min(1, Math.max(0, after / held)) : 0;
-  const margin = isIsolated(position) ? kept * atFill + Math.abs(after - kept * held) * price / position.leverage
-    : atFill - (maintenance - Number(position.maintenance_margin ?? 0)) - Math.abs(quantity) * price * feePpm / 1e6;
-  const prices = brackets.map((each) => (after * price - margin - each.deduction) / (after - Math.abs(after) * each.maintenance_ppm / 1e6));
-  // The maintenance margin is the largest that any bracket gives, so the nearest price counts.
-  const nearest = after > 0 ? Math.max(...prices) : Math.min(...prices);
-  return Number.isFinite(nearest) ? Math.max(0, nearest) : 0;
-}

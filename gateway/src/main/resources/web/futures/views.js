@@ -5,15 +5,16 @@ import { review } from '../controls.js';
 import { decimalsOf } from '../decimals.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number, padded, percent } from '../locale.js';
-import { countdown, largestQuantity, onStep, unitCost } from '../margin.js';
+import { countdown, onStep } from '../margin.js';
 import { state } from '../state.js';
-import { t } from '../texts.js';
+import { errorText, t } from '../texts.js';
 import { estimate, hasExits, KINDS } from '../ticket.js';
-import { edit, ownMarket } from '../trading.js';
-import { account, perpetuals, positionOf, priceText, walletOf } from './data.js';
+import { act, edit, ownMarket } from '../trading.js';
+import { perpetuals, positionOf, priceText, walletOf } from './data.js';
 import { askLeverage, askMode, askTransfer, askValue, button } from './forms.js';
 import { MODES } from './positions.js';
-import { isStopTooLate, liquidationAfter } from './risk.js';
+import { largestQuantity, preview, readPreview } from './preview.js';
+import { isStopTooLate } from './risk.js';
 
 export { account, follow, onConnected, onReport, openPositions } from './data.js';
 export { incomeTable, positionTable, walletTable } from './positions.js';
@@ -51,31 +52,34 @@ export function ticketFlags() {
   return [flag('reduceOnly', t.reduceOnly), kind().hasStop ? flag('triggerOnMark', t.triggerOnMark) : nothing];
 }
 
-/** A market order is margined at the prices of its fills, which the page expects within this part of the mark price. */
-const EXPECTED_SLIPPAGE = 0.003;
-
-function entry() {
-  const { ticket } = state;
-  const market = ownMarket();
-  const isBuy = ticket.side === 'BUY';
-  const mark = kind().hasStop && Number(ticket.stop) || Number(chosen()?.mark_price);
-  const price = kind().hasPrice ? Number(ticket.price) || mark : mark * (1 + (isBuy ? 1 : -1) * EXPECTED_SLIPPAGE);
-  return { isBuy, price, mark, leverage: positionOf(market.symbol).leverage, feePpm: market.taker_fee_ppm };
-}
+/** The request for a share, until the ticket has its quantity. */
+let sizing = Promise.resolve();
 
 /** @param {number} share in percent of the largest order, or of the position for a reduce-only order */
 export function useShare(share) {
+  edit({ quantity: '' });
   const { ticket, market } = state;
-  const held = Number(positionOf(market.symbol).position_quantity);
-  const largest = ticket.reduceOnly ? Math.abs(held)
-    : largestQuantity(entry(), Number(walletOf(market.quote)?.available ?? 0), held, chosen()?.brackets ?? []);
-  edit({ quantity: onStep(Number.isFinite(largest) ? largest * share / 100 : 0, market.step_size) });
+  sizing = act(async () => {
+    const largest = await largestQuantity();
+    if (state.ticket === ticket) {
+      edit({ quantity: onStep(largest * share / 100, market.step_size) });
+    }
+  });
+}
+
+/** Waits for what the ticket needs before it is sent: a share, and the liquidation price with which its stop is compared. */
+export async function awaitFigures() {
+  await sizing;
+  if (state.ticket.loss && !preview()) {
+    await readPreview();
+  }
 }
 
 /** The price at which the ticket's order is expected to fill. */
 function fillPrice() {
   const { average } = estimate(state.ticket, state.market, state.book);
-  return average ? Number(average) / 10 ** decimalsOf(state.market.tick_size) : kind().hasPrice && Number(state.ticket.price) || entry().mark;
+  return average ? Number(average) / 10 ** decimalsOf(state.market.tick_size)
+    : kind().hasPrice && Number(state.ticket.price) || kind().hasStop && Number(state.ticket.stop) || Number(chosen()?.mark_price);
 }
 
 export function valueLink() {
@@ -85,15 +89,14 @@ export function valueLink() {
 }
 
 /** The liquidation price that the position would have after the ticket's order. */
-function liquidation() {
-  const { ticket, market } = state;
-  const { isBuy, feePpm } = entry();
-  const quantity = (isBuy ? 1 : -1) * Number(ticket.quantity);
-  return quantity && !ticket.reduceOnly && walletOf(market.quote)
-    ? liquidationAfter({ quantity, price: fillPrice(), feePpm }, positionOf(market.symbol), account(), chosen()?.brackets ?? []) : 0;
-}
+const liquidation = () => Number(preview()?.liquidation_price ?? 0);
 
-export const markPrice = () => chosen()?.mark_price;
+/** Why the exchange would refuse the order, and how much it would take. */
+function refusals() {
+  const { code, reason, max_quantity: most } = preview() ?? {};
+  const instead = Number(most) ? ` ${t.atMost(number(most), state.market.base)}` : '';
+  return code ? [{ text: errorText({ status: 409, code, message: reason }) + instead, isSerious: false }] : [];
+}
 
 /** Warns if the liquidation would come before the ticket's stop, which is either its exit or the order itself. */
 export function ticketWarnings() {
@@ -103,13 +106,13 @@ export function ticketWarnings() {
   const isClosingStop = ticket.kind.startsWith('STOP_LOSS') && isBuy === position.position_quantity < 0;
   const price = isClosingStop ? Number(position.liquidation_price) : liquidation();
   const isTooLate = isClosingStop ? isStopTooLate(!isBuy, Number(ticket.stop), price) : hasExits(ticket) && isStopTooLate(isBuy, Number(ticket.loss), price);
-  return isTooLate ? [{ text: t.stopTooLate(priceText(ticket, price)), isSerious: true }] : [];
+  return [...refusals(), ...isTooLate ? [{ text: t.stopTooLate(priceText(ticket, price)), isSerious: true }] : []];
 }
 
 /** The names and values that stand above the ticket's button. */
 export function ticketFigures() {
   const { ticket, market: { quote } } = state;
-  const cost = ticket.reduceOnly ? 0 : Number(ticket.quantity) * unitCost(entry());
+  const cost = Number(preview()?.cost ?? 0);
   const price = liquidation();
   return [[t.margin, cost ? `≈ ${number(cost.toPrecision(5))} ${quote}` : '–'], [t.liquidationPrice, price ? `≈ ${priceText(ticket, price)}` : '–']];
 }

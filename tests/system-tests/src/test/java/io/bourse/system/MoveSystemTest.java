@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
@@ -263,6 +264,8 @@ final class MoveSystemTest {
         customer.press("tr:has-text('300 EUR')", customer.text("cancelWithdrawal"));
         customer.send();
         assertThat(customer.page.locator("tr:has-text('300 EUR') button")).hasCount(0);
+        assertThat(customer.page.locator("tr:has-text('300 EUR')")).containsText(Pattern.compile("cancelled|storniert|已取消"));
+        assertThat(customer.page.locator(".notice.bad")).hasCount(0);
     }
 
     private void pay(final Visitor operator) throws IOException {

@@ -129,6 +129,9 @@ final class PageAccountSystemTest {
         page.locator("dialog .main").click();
         final String code = page.locator("dialog code").first().textContent();
         closeDialog(page);
+        open(page, "First steps");
+        assertThat(page.locator(".steps .done")).hasText(Pattern.compile("^Recovery codes"));
+        assertThat(page.locator(".steps")).containsText("The operator of this exchange credits deposits.");
         logOut(page);
 
         page.locator("#account").click();

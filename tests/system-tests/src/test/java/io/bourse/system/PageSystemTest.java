@@ -128,7 +128,8 @@ final class PageSystemTest {
         trader.getByLabel("Take profit at").fill("119");
         trader.getByLabel("Stop at").fill("110");
         enter(trader, "Buy", "120", "1");
-        assertThat(trader.locator("#problem")).containsText("must lie between");
+        assertThat(trader.locator("dialog")).containsText("does not lie between");
+        trader.locator("dialog").getByText("Back").click();
         trader.getByLabel("Take profit at").fill("165");
         trader.locator("#send").click();
         assertThat(notices(trader)).containsText("Its exits enter");
@@ -350,7 +351,8 @@ final class PageSystemTest {
         page.getByLabel("Type").selectOption("One cancels the other");
         page.getByLabel("Trigger price").fill("180");
         enter(page, "Sell", "175", "1");
-        assertThat(page.locator("#problem")).containsText("below it for a sell");
+        assertThat(page.locator("dialog")).containsText("below it for a sell");
+        page.locator("dialog").getByText("Back").click();
         page.getByLabel("Trigger price").fill("100");
         page.locator("#send").click();
         assertThat(notices(page)).containsText("and its stop are placed");

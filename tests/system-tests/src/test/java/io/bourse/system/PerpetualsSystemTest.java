@@ -194,9 +194,6 @@ final class PerpetualsSystemTest {
         page.locator("[name=loss]").fill(Long.toString(price - 500));
         page.locator("[name=profit]").fill(Long.toString(price + 100));
         page.locator("#send").click();
-        assertThat(page.locator("#problem")).containsText("The mark price has passed this price already.");
-        page.locator("[name=profit]").fill(Long.toString(price + 4_000));
-        page.locator("#send").click();
 
         page.getByText("Open orders (3)").click();
         page.locator(".account tr:has([data-title=Side]:has-text('Buy')) button:text-is('Cancel')").click();
