@@ -75,6 +75,8 @@ final class PageMoneySystemTest {
     void shouldCarryOutAnActionOnceWhateverBecomesOfItsRequest(final Name name) {
         final Trial trial = new Trial(name);
         trial.begin(List.of(LOST_RESPONSE), 1, UNKNOWN);
+        trial.line.spoil(List.of(unavailable(NO_LEADER), unavailable(STORAGE_LOW)));
+        trial.press(1);
         trial.press(1);
         trial.end();
 
