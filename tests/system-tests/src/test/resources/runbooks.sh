@@ -98,6 +98,47 @@ sql_as() { # role, file of its password on 10.0.0.11, statement
     "http://10.0.0.1:4318/sql/$DATABASE_HOST/bourse"
 }
 
+assert_no_warning() { # on any host. How long a sync takes, and where the backups' disk is, depends on this machine.
+  local host
+  for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
+    on $host <<'STEP'
+bourse check setup | tee checked
+if grep ^WARNING checked | grep -v -e 'a sync in' -e 'is on the disk of the member'; then exit 1; fi
+STEP
+  done
+}
+
+assert_harmless() { # in a market that is listed as in the guide: a lone operator, a retry, a self-trade, and a sale into an empty book
+  on 10.0.0.11 <<'STEP'
+both() { bourse api POST "/api/v1/admin/$1" "$2" --key alice.json || bourse api POST "/api/v1/admin/$1" "$2" --key dave.json; }
+order() { bourse api POST /api/v1/order "{\"market\":\"TIN_USDC\",$2}" --key "$1.json" | tee response; }
+both assets '{"symbol":"TIN","decimals":9}'
+both markets '{"symbol":"TIN_USDC","base":"TIN","quote":"USDC","tick_size":"0.01","step_size":"0.001"}'
+bourse api POST /api/v1/users '{"username":"eve@example.org","password":"a long password"}' > eve.json
+eve=$(jq -r .user_id eve.json)
+if bourse api POST "/api/v1/admin/users/$eve/deposit" '{"asset":"USDC","quantity":"1000000000","reference":"a"}' --key alice.json
+then exit 1; fi
+bourse api GET /api/v1/admin/proposals --key alice.json | jq -e 'length == 1'
+both "users/$eve/deposit" '{"asset":"TIN","quantity":"100","reference":"b"}'
+order bob '"side":"BUY","price":"150","quantity":"2"'
+order eve '"side":"SELL","price":"150","quantity":"1","client_order_id":"once"'
+grep FILLED response
+order eve '"side":"SELL","price":"150","quantity":"1","client_order_id":"once"' || true
+grep ALREADY_RECEIVED response
+order eve '"side":"BUY","price":"151","quantity":"0.1"'
+order eve '"side":"SELL","price":"151","quantity":"0.1","time_in_force":"IOC"'
+jq -e '.executed_quantity == "0"' response
+order bob '"side":"BUY","price":"110","quantity":"0.1"'
+order eve '"side":"SELL","type":"MARKET","quantity":"99"'
+jq -e '.executed_quantity == "1"' response
+
+bourse api POST /api/v1/admin/markets/TIN_USDC/rules '{"price_range_bps":0,"unsafe_without_price_protection":true}' --key alice.json
+bourse check stores
+if bourse check setup > checked; then exit 1; fi
+eval "$(sed -n 's/^FAILURE *markets .*: run \(.*\) FILE$/\1 alice.json/p' checked)"
+STEP
+}
+
 assert_safe() { # against plain text, a neighbour of the hosts, a stolen password of a gateway, and the loss of all members
   local statement
   on 10.0.0.13 <<'STEP'
@@ -122,8 +163,9 @@ STEP
   [ "$(sql "select count(*) from pg_stat_activity where client_addr = '10.0.0.13' and usename <> 'bourse_gateway'")" = 0 ]
 
   on 10.0.0.11 <<'STEP'
-test -e /run/bourse-backup.timer -a -e /run/bourse-backup-verify.timer
-systemctl start bourse-backup bourse-backup-verify
+test -e /run/bourse-backup.timer -a -e /run/bourse-backup-verify.timer -a -e /run/bourse-reconcile.timer
+systemctl start bourse-backup bourse-backup-verify bourse-reconcile
+grep ^bourse_reconcile_timestamp_seconds /var/lib/bourse/bourse.prom
 bourse check backups --store /mnt/backups/bourse --key-file hosts/*.11/secrets/backup-key
 bourse check setup | tee checked
 grep -E '^OK +backup +the store was last verified' checked

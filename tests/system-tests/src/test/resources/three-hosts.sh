@@ -21,8 +21,8 @@ for unit in "$@"; do
   case $action:$unit in
     enable:wg-quick@bourse) [ -e /run/wireguard/bourse.sock ] || wg-quick up bourse > /var/log/wg-quick.log 2>&1 < /dev/null || exit; continue ;;
     reload:wg-quick@bourse) wg syncconf bourse <(wg-quick strip bourse) || exit; continue ;;
-    enable:bourse-backup*.timer) touch "/run/$unit"; continue ;;
-    start:bourse-backup*) oneshot "$unit" || exit; continue ;;
+    enable:bourse-*.timer) touch "/run/$unit"; continue ;;
+    start:bourse-*) oneshot "$unit" || exit; continue ;;
     *:bourse@*) ;;
     *) continue ;;
   esac

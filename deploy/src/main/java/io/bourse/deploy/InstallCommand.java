@@ -15,8 +15,8 @@ import java.util.concurrent.Callable;
 /** Installs the hosts of {@code cluster init} by ssh. No role starts before all hosts have passed their checks. */
 @Command(name = "install", mixinStandardHelpOptions = true,
     description = "Gives each host what it lacks, by ssh: the package, its configuration and its WireGuard tunnel. Then creates "
-        + "the database roles, runs bourse check setup on each host, schedules the backups and starts the roles. An installed "
-        + "package or configuration is kept, so it can be repeated.")
+        + "the database roles, runs bourse check setup on each host, schedules backups and reconciliations, and starts the "
+        + "roles. An installed package or configuration is kept, so it can be repeated.")
 final class InstallCommand implements Callable<Integer> {
     @Mixin
     private Installer installer;

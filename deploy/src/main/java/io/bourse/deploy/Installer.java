@@ -103,7 +103,7 @@ final class Installer {
         return Tunnel.endpoint(folder).orElse(folder.getFileName().toString());
     }
 
-    /** Gives the hosts their files and the tunnel, creates the database roles, checks each host and schedules the backups. */
+    /** Gives the hosts their files and the tunnel, creates the database roles, checks each host and starts the timers. */
     void prepare(final Step files) throws IOException, InterruptedException {
         final List<Path> folders = folders();
         final List<Path> all = allFolders();
@@ -132,6 +132,11 @@ final class Installer {
         }
         for (final Path folder : scheduling) {
             require(folder, "schedule of backups", "systemctl enable --now bourse-backup.timer bourse-backup-verify.timer");
+        }
+        final Optional<Path> member =
+            folders.stream().filter(it -> HostFile.read(HostFile.in(it)).has(HostRole.MEMBER)).findFirst();
+        if (member.isPresent()) {
+            require(member.get(), "schedule of reconciliations", "systemctl enable --now bourse-reconcile.timer");
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Starts the roles of a host with every number of their options at its lowest value, and then at its highest. */
 @Timeout(300)
@@ -76,9 +77,20 @@ final class OptionRangesSystemTest {
                     "--redis-url", servers.addresses().redisUrl(), "--unsafe-no-backups",
                     "--redis-password-file", secrets.redisPasswordFile().toString(),
                     "--data-dir", host.data().toString(), "--out", host.data().resolve("hosts").toString()).ok();
-                assertServes(host, configure(host.data().resolve("hosts/127.0.0.1/bourse.conf"), end));
+                final Path config = host.data().resolve("hosts/127.0.0.1/bourse.conf");
+                if (end == 1 && Processes.onPath("pgbouncer")) {
+                    assertRefusesSharedSessions(host, config);
+                }
+                assertServes(host, configure(config, end));
             }
         }
+    }
+
+    private static void assertRefusesSharedSessions(final ExchangeProcess host, final Path config) throws IOException {
+        final Path shared = Files.writeString(config.resolveSibling("shared.conf"),
+            Files.readString(config).replaceAll("(jdbc:.*)/bourse", "$1/shared"));
+        final String said = host.bourse("check", "setup", "--config", shared.toString()).output();
+        assertTrue(said.lines().anyMatch(line -> line.matches("FAILURE .* its pooler shares sessions.*")), said);
     }
 
     private static String configure(final Path file, final int end) throws IOException {
@@ -116,13 +128,14 @@ final class OptionRangesSystemTest {
             Secrets.read(secrets.readerPasswordFile())));
         final Path settings = Files.writeString(host.data().resolve("pgbouncer.ini"), """
             [databases]
-            bourse = host=127.0.0.1 port=%d
+            bourse = host=127.0.0.1 port=%1$d
+            shared = host=127.0.0.1 port=%1$d dbname=bourse pool_mode=transaction
             [pgbouncer]
             listen_addr = 127.0.0.1
-            listen_port = %d
+            listen_port = %2$d
             unix_socket_dir =
             auth_type = scram-sha-256
-            auth_file = %s
+            auth_file = %3$s
             """.formatted(URI.create(url.substring("jdbc:".length())).getPort(), port, users));
         // It refuses to run as root.
         start(host, "pgbouncer", "unshare -U pgbouncer '" + settings + "'");

@@ -48,7 +48,7 @@ final class ThreeHostsSystemTest {
     @Tag("packages")
     void shouldTradeOverATunnelAfterTheStepsOfTheGuide() throws IOException, InterruptedException {
         final String said = Guide.follow(TARGET.resolve("three-hosts"), Packages.file(".deb"), QuickStarts.OPTIONS,
-            installation() + "assert_safe\n");
+            installation() + "assert_no_warning; assert_harmless; assert_safe\n");
         assertTrue(said.contains("\"order_status\" : \"NEW\""), said);
     }
 

@@ -33,6 +33,8 @@ import static io.bourse.deploy.admin.doctor.Report.Level.WARNING;
 /** What only a running exchange can tell: its master key, backups and spot markets, and what keeps one operator in check. */
 final class ControlChecks {
     private static final Duration BACKUP_AGE_MAX = Duration.ofHours(25);
+    /** The timers of a new installation take and verify its first backup within this time. */
+    private static final Duration FIRST_BACKUP_DELAY = Duration.ofHours(1);
     private static final Duration VERIFICATION_AGE_MAX = Duration.ofDays(8);
 
     private final Supplier<ClusterOperator> connector;
@@ -45,11 +47,16 @@ final class ControlChecks {
         this.report = report;
     }
 
-    void run(final Optional<Path> masterKeyFile) {
+    void run(final Optional<Path> masterKeyFile, final boolean hasScheduledBackups) {
         try (ClusterOperator members = connector.get()) {
             final Registry registry = Registry.of(members);
             masterKeyFile.ifPresent(file -> checkMasterKey(registry, file));
-            checkBackups(registry.get(Row.Backups.class, Index.BACKUPS.path()).orElse(Row.Backups.NONE));
+            final Row.Backups backups = registry.get(Row.Backups.class, Index.BACKUPS.path()).orElse(Row.Backups.NONE);
+            if (hasScheduledBackups && backups.verified().equals(Instant.EPOCH) && isNew(registry)) {
+                report.remind("backup", "the first one is taken and verified in the first hour of the exchange");
+            } else {
+                checkBackups(backups);
+            }
             final boolean isStrict = registry.hasStrictControls();
             report.check(isStrict, FAILURE, "controls", "strict controls are " + (isStrict ? "on" : "off"),
                 "one operator can take money or an account; run " + Report.api("controls", "\"is_strict\":true"));
@@ -72,6 +79,11 @@ final class ControlChecks {
         } catch (final WrongMasterKeyException wrong) {
             report.check(false, FAILURE, "master key", file.toString(), wrong.getMessage());
         }
+    }
+
+    private static boolean isNew(final Registry registry) {
+        return registry.get(Row.Status.class, Index.STATUS.path()).map(Row.Status::opened)
+            .filter(opened -> opened.plus(FIRST_BACKUP_DELAY).isBefore(Instant.now())).isEmpty();
     }
 
     private void checkBackups(final Row.Backups backups) {

@@ -26,6 +26,7 @@ final class DatabaseChecks {
     private static final long SNAPSHOT_AGE_MAX = 500_000;
     private static final long UNFROZEN_AGE_MAX = 500_000_000;
     private static final long SLOT_BYTES_MAX = 10_000_000_000L;
+    private static final String BACKEND = "select pg_backend_pid()";
     private static final String GUIDE = "see docs/operate/postgresql.md#vacuum-and-replicas";
 
     private final Report report;
@@ -54,7 +55,7 @@ final class DatabaseChecks {
                 report.check(Postgres.number(statement, "select has_schema_privilege('public', 'create')::int") == 1, FAILURE,
                     "PostgreSQL", "the right to create tables", "make the role of persistence the owner of the database");
             }
-            checkConnections(connection, statement, gatewayCount);
+            checkConnections(stores, connection, statement, gatewayCount);
             showGrowth(statement);
             checkBacklog(statement);
             final long beforeMs = System.currentTimeMillis();
@@ -103,15 +104,25 @@ final class DatabaseChecks {
     }
 
     /** A pooler gives its clients another process id than the server's, and does not tell them the size of its pool. */
-    private void checkConnections(final Connection connection, final Statement statement, final int gatewayCount)
-        throws SQLException {
+    private void checkConnections(
+        final Source stores, final Connection connection, final Statement statement, final int gatewayCount)
+        throws IOException, SQLException {
         final int needed = gatewayCount * CONNECTIONS_PER_GATEWAY + OTHER_CONNECTIONS;
         final String fact = "this exchange needs up to " + needed + " connections";
         final long allowed = Postgres.number(statement, "select current_setting('max_connections')::int");
         report.check(allowed >= needed, WARNING, "PostgreSQL", fact + ", and max_connections is " + allowed, "raise it");
-        if (connection.unwrap(PGConnection.class).getBackendPID() != Postgres.number(statement, "select pg_backend_pid()")) {
-            report.check(false, WARNING, "PostgreSQL", "a pooler is in front of it, and " + fact,
-                "make sure that PgBouncer has pool_mode = session and default_pool_size = " + needed + " or more");
+        if (connection.unwrap(PGConnection.class).getBackendPID() != Postgres.number(statement, BACKEND)) {
+            final boolean isShared = sharesServerProcess(stores, statement);
+            report.check(!isShared, FAILURE, "PostgreSQL", "its pooler " + (isShared ? "shares sessions" : "keeps each session"),
+                "two consumers could then write at once; set pool_mode = session");
+            report.remind("PostgreSQL", "the pooler needs default_pool_size = " + needed + " or more");
+        }
+    }
+
+    /** A pooler of transactions gives the process that has just served one client to the next. */
+    private static boolean sharesServerProcess(final Source stores, final Statement first) throws IOException, SQLException {
+        try (Connection other = stores.get().postgres().open("bourse-doctor"); Statement second = other.createStatement()) {
+            return Postgres.number(first, BACKEND) == Postgres.number(second, BACKEND);
         }
     }
 }

@@ -63,7 +63,8 @@ public final class DoctorCommand implements Callable<Integer> {
         new SafetyChecks(host, report).run();
         if (network.hasReachedMember()) {
             new ControlChecks(() -> ConfigOption.connect(ConfigOption.operator(host)), () -> Stores.of(host), report)
-                .run(Optional.of(HostRole.GATEWAY).filter(host::has).map(role -> host.file(role, "master-key-file")));
+                .run(Optional.of(HostRole.GATEWAY).filter(host::has).map(role -> host.file(role, "master-key-file")),
+                    host.value(HostRole.OPERATOR, HostFile.BACKUP_HOST).isPresent());
         }
         new PerpetualChecks(report, false).run(() -> ConfigOption.operator(host).gatewayUrls());
         KeptItem.outsideBackupOfInstallation().stream().filter(item -> item.isOn(host)).forEach(item ->
@@ -85,7 +86,7 @@ public final class DoctorCommand implements Callable<Integer> {
         // A demo holds only play money.
         final boolean isDemo = folder.identity().equals(Optional.of(Identity.DEMO));
         if (!isDemo) {
-            new ControlChecks(() -> RunFile.connect(folder), () -> Stores.of(folder), report).run(Optional.empty());
+            new ControlChecks(() -> RunFile.connect(folder), () -> Stores.of(folder), report).run(Optional.empty(), false);
         }
         new PerpetualChecks(report, isDemo).run(() -> List.of(run.get().path("httpUrl").asString()));
         KeptItem.outsideBackupOf(folder).forEach(item -> report.remind("keep", "no backup has " + item.title()));

@@ -87,7 +87,11 @@ final class PerpetualChecks {
         warnIf(market.path("price_range_bps").asInt() < SAFE_RANGE_BASIS_POINTS, market,
             "keeps stops from a book that leads the index",
             "set price_range_bps to 500");
-        warnIf(market.path("price_band_bps").asInt() == 0, market, "trades at any price", "set price_band_bps to 1000");
+        if (market.path("price_band_bps").asInt() == 0) {
+            final String symbol = market.path("symbol").asString();
+            report.check(false, unsafe(), SUBJECT, symbol + " trades at any price",
+                "run " + Report.api("markets/" + symbol + "/rules", "\"price_band_bps\":1000"));
+        }
         warnIf(market.path("min_notional").asDouble() == 0, market, "takes orders of any value", "set min_notional");
     }
 
@@ -95,10 +99,14 @@ final class PerpetualChecks {
     private void failIf(final boolean isUnsafe, final JsonNode market, final String fact, final String fields) {
         if (isUnsafe) {
             final String symbol = market.path("symbol").asString();
-            report.check(false, isDemo ? Report.Level.WARNING : Report.Level.FAILURE, SUBJECT, symbol + ' ' + fact,
+            report.check(false, unsafe(), SUBJECT, symbol + ' ' + fact,
                 "start a feeder with its own key for each source, and run " +
                     Report.api("perpetuals/" + symbol + "/terms", fields.substring(1)));
         }
+    }
+
+    private Report.Level unsafe() {
+        return isDemo ? Report.Level.WARNING : Report.Level.FAILURE;
     }
 
     private void warnIf(final boolean isUnsafe, final JsonNode market, final String fact, final String advice) {

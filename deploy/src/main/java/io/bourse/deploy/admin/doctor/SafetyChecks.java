@@ -60,6 +60,17 @@ final class SafetyChecks {
         Stream.of("exchange-url", "custody-webhook", HostFile.TRACES_URL).forEach(this::checkHttp);
         Stream.of(HostRole.GATEWAY, HostRole.MARKET_DATA).filter(host::has).forEach(this::checkRights);
         checkBackups();
+        checkMembers();
+    }
+
+    /** Neither is a default, but both let the loss of one host or of power lose acknowledged orders. */
+    private void checkMembers() {
+        final int count = ConfigOption.operator(host).endpoints().memberCount();
+        report.check(count > 1, WARNING, "members", "the cluster has " + count,
+            "the loss of that host loses everything since the last backup; install three");
+        if (host.has(HostRole.MEMBER) && host.value(HostRole.MEMBER, "durability").filter("process"::equals).isPresent()) {
+            report.check(false, WARNING, "members", "the log is not synced to disk", "set durability = power");
+        }
     }
 
     private void checkWay(final String store, final StoreUrl url) {
