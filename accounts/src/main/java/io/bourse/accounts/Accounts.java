@@ -266,7 +266,7 @@ public final class Accounts {
             case final Command.RemoveAddress it -> addresses.remove(it);
             case final Command.DefineAsset it -> assets.define(it, funds);
             case final Command.RemoveAsset it -> assets.remove(it, funds);
-            case final Command.MoveFeesToQuote it -> Assets.moveFees(it, funds);
+            case final Command.MoveFeesToQuote it -> report(Assets.moveFees(it, funds), funds);
             case final Command.Transfer it -> withdrawals.transfer(it, funds);
             case final Command.Approve it -> withdrawals.approve(it, funds);
             case final Command.EndReport it -> withdrawals.endReport(it);

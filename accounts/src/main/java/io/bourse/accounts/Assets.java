@@ -5,6 +5,7 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.PaymentRows.Correction;
 import io.bourse.accounts.data.PaymentRows.Limit;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Result;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
@@ -58,11 +59,12 @@ class Assets {
             .forEach(rows::remove);
     }
 
-    static void moveFees(final Command.MoveFeesToQuote it, final Funds funds) {
-        funds.result().count = funds.hasUnsafeFeesInBase(it.instrumentId()) ? 1 : 0;
+    static Result.Fees moveFees(final Command.MoveFeesToQuote it, final Funds funds) {
+        final Result.Fees fees = new Result.Fees(funds.hasUnsafeFeesInBase(it.instrumentId()));
         if (!it.isTrial()) {
             funds.moveFeesToQuote(it.instrumentId());
         }
+        return fees;
     }
 
     void setLimit(final Command.SetLimit it) {

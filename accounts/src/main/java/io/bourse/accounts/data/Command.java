@@ -67,7 +67,7 @@ public sealed interface Command extends Message {
      *
      * @param lifted the block that the sender may replace by a weaker one. A stricter block stays, and refuses the command.
      */
-    record Block(UUID userId, Kind kind, Kind lifted) implements Command {
+    record Block(UUID userId, Kind kind, Kind lifted) implements Returning<Result.Blocked> {
         /** Each is stricter than the one before it. */
         public enum Kind { NONE, TRADING, FROZEN }
     }
@@ -164,7 +164,7 @@ public sealed interface Command extends Message {
      *
      * @param isTrial whether it only gives that result
      */
-    record MoveFeesToQuote(int instrumentId, boolean isTrial) implements Command {
+    record MoveFeesToQuote(int instrumentId, boolean isTrial) implements Returning<Result.Fees> {
     }
 
     /** Removes an asset that was never used, with its limits. */

@@ -8,6 +8,8 @@ public record PackedResult(long subjectId, int count, long available, long locke
             case final Result.Created it -> new PackedResult(it.id(), count, available, locked);
             case final Result.Noted it -> new PackedResult(it.state().ordinal(), count, available, locked);
             case final Result.Revoked it -> withCount(it.keyCount());
+            case final Result.Blocked it -> withCount(it.cancelledCount());
+            case final Result.Fees it -> withCount(it.wereUnsafe() ? 1 : 0);
             case final Result.Attempt it -> withCount(it.number());
             case final Result.Approval it -> withCount(it.ordinal());
             case final Result.Finishing it -> withCount(it.ordinal());
@@ -26,6 +28,8 @@ public record PackedResult(long subjectId, int count, long available, long locke
                 new Result.Created(subjectId);
             case Command.NoteDeposit _ -> new Result.Noted(DepositState.values()[(int) subjectId]);
             case Command.RevokeKeys _ -> new Result.Revoked(count);
+            case Command.Block _ -> new Result.Blocked(count);
+            case Command.MoveFeesToQuote _ -> new Result.Fees(count == 1);
             case Command.BeginReport _ -> new Result.Attempt(count);
             case Command.Pay _, Command.Correct _, Command.Propose _, Command.Agree _ -> Result.Approval.values()[count];
             case Command.Finish _, Command.Reject _ -> Result.Finishing.values()[count];

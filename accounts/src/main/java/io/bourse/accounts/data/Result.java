@@ -10,6 +10,14 @@ public sealed interface Result {
     record Revoked(int keyCount) implements Result {
     }
 
+    /** The number of orders that a block has cancelled. */
+    record Blocked(int cancelledCount) implements Result {
+    }
+
+    /** Whether a market took the fees of buyers in an asset that is too coarse for them. */
+    record Fees(boolean wereUnsafe) implements Result {
+    }
+
     /** The number of an attempt, from 1. */
     record Attempt(int number) implements Result {
     }

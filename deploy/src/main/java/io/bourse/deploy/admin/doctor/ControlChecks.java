@@ -134,7 +134,7 @@ final class ControlChecks {
     }
 
     private void checkFees(final Registry registry, final String symbol, final int instrumentId) {
-        if (registry.execute(new Command.MoveFeesToQuote(instrumentId, true)).count() > 0) {
+        if (registry.execute(new Command.MoveFeesToQuote(instrumentId, true)).wereUnsafe()) {
             report.check(false, FAILURE, "markets", symbol + " rounds the fees of buyers up to a large part of their purchase",
                 "run " + Report.api("markets/" + symbol + "/fees-in-quote", ""));
         }

@@ -208,7 +208,7 @@ public final class AdminResource {
 
     private Changed moveFeesToQuote(final HttpCall call) {
         final Instrument instrument = catalogue.instrument(call.parameters().required("symbol"));
-        final boolean isMoved = registry.execute(new Command.MoveFeesToQuote(instrument.instrumentId(), false)).count() > 0;
+        final boolean isMoved = registry.execute(new Command.MoveFeesToQuote(instrument.instrumentId(), false)).wereUnsafe();
         return new Changed(isMoved ? "Moved Fees" : "Changed Nothing", instrument.symbol(), instrument.instrumentId());
     }
 

@@ -70,7 +70,7 @@ public final class AdminUserResource {
         final Kind present = user.blocked() ? Kind.FROZEN : user.tradingBlocked() ? Kind.TRADING : Kind.NONE;
         call.was("blocked", present != Kind.NONE);
         consents.changeBlock(call, present, next);
-        final long cancelledCount = registry.execute(new Command.Block(user.userId(), next, present)).count();
+        final long cancelledCount = registry.execute(new Command.Block(user.userId(), next, present)).cancelledCount();
         authenticator.forgetFamily(user);
         return new Changed(isBlocked ? "Blocked User" : "Unblocked User", user.userId().toString(), cancelledCount);
     }
