@@ -167,9 +167,9 @@ test -e /run/bourse-backup.timer -a -e /run/bourse-backup-verify.timer -a -e /ru
 systemctl start bourse-backup bourse-backup-verify bourse-reconcile
 grep ^bourse_reconcile_timestamp_seconds /var/lib/bourse/bourse.prom
 bourse check backups --store /mnt/backups/bourse --key-file hosts/*.11/secrets/backup-key
-bourse check setup | tee checked
+bourse check setup | tee checked || echo "the markets of an upgraded exchange may still be unsafe"
 grep -E '^OK +backup +the store was last verified' checked
-if grep -E '^WARNING +(tunnel|plain text|backup|Redis)' checked; then exit 1; fi
+if grep -E '^(WARNING|FAILURE) +(tunnel|plain text|backup|Redis|PostgreSQL)' checked; then exit 1; fi
 mv /etc/bourse/backup.env .
 if bourse check setup > checked; then exit 1; fi
 grep '^FAILURE *backup .*cluster secure' checked

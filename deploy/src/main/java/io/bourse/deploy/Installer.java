@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 
 /** The steps that bring an output of {@code cluster init} to its hosts, by ssh. Each of them can be repeated. */
 final class Installer {
+    static final String AS_BOURSE = "runuser -u bourse -- bourse ";
+
     private static final long STEP_MINUTES_MAX = 15;
     private static final String PACKAGE = """
         file=$(mktemp --suffix=.deb); cat > "$file"; dpkg --install "$file"; rm "$file"
@@ -54,7 +56,6 @@ final class Installer {
         eval "$(grep ^STORE= /etc/bourse/backup.env)"
         case $STORE in /*) [ -e "$STORE" ] || { mkdir -m 700 "$STORE"; chown bourse: "$STORE"; } ;; esac
         """;
-    private static final String AS_BOURSE = "runuser -u bourse -- bourse ";
     private static final String TUNNEL = """
         umask 077; mkdir -p /etc/wireguard; cat > /etc/wireguard/bourse.conf
         sed -n "s/^PreUp = //p" /etc/wireguard/bourse.conf | sh
@@ -103,8 +104,12 @@ final class Installer {
         return Tunnel.endpoint(folder).orElse(folder.getFileName().toString());
     }
 
-    /** Gives the hosts their files and the tunnel, creates the database roles, checks each host and starts the timers. */
-    void prepare(final Step files) throws IOException, InterruptedException {
+    /**
+     * Gives the hosts their files and the tunnel, creates the database roles, checks each host and starts the timers.
+     *
+     * @param checks the script that must succeed on each host
+     */
+    void prepare(final Step files, final String checks) throws IOException, InterruptedException {
         final List<Path> folders = folders();
         final List<Path> all = allFolders();
         requireDifferentHosts(all);
@@ -128,7 +133,7 @@ final class Installer {
             require(folder, "backup store", STORE);
         }
         for (final Path folder : folders) {
-            require(folder, "checks", AS_BOURSE + "check setup");
+            require(folder, "checks", checks);
         }
         for (final Path folder : scheduling) {
             require(folder, "schedule of backups", "systemctl enable --now bourse-backup.timer bourse-backup-verify.timer");
