@@ -41,7 +41,7 @@ final class InstallCommand implements Callable<Integer> {
             if (isReplacingKeys) {
                 installer.replaceKeys(folder);
             }
-        }, Installer.AS_BOURSE + "check setup");
+        });
         for (final Path folder : isOnlyInstalling ? List.<Path>of() : installer.folders()) {
             installer.require(folder, "start",
                 "systemctl enable --now bourse@" + String.join(" bourse@", HostFile.read(HostFile.in(folder)).processNames()));

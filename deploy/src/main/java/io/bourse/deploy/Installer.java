@@ -23,7 +23,13 @@ import java.util.stream.Stream;
 
 /** The steps that bring an output of {@code cluster init} to its hosts, by ssh. Each of them can be repeated. */
 final class Installer {
-    static final String AS_BOURSE = "runuser -u bourse -- bourse ";
+    private static final String AS_BOURSE = "runuser -u bourse -- bourse ";
+    /** An unsafe market or control is shown, but must not keep a lost host from being replaced. */
+    private static final String CHECKS = """
+        said=$(%s check setup) || true; printf "%%s\\n" "$said"
+        printf "%%s\\n" "$said" | grep -Eq "^[0-9]+ failures"
+        ! printf "%%s\\n" "$said" | grep ^FAILURE | grep -Evq "^FAILURE +(controls|markets|perpetuals) "
+        """.formatted(AS_BOURSE);
 
     private static final long STEP_MINUTES_MAX = 15;
     private static final String PACKAGE = """
@@ -104,12 +110,8 @@ final class Installer {
         return Tunnel.endpoint(folder).orElse(folder.getFileName().toString());
     }
 
-    /**
-     * Gives the hosts their files and the tunnel, creates the database roles, checks each host and starts the timers.
-     *
-     * @param checks the script that must succeed on each host
-     */
-    void prepare(final Step files, final String checks) throws IOException, InterruptedException {
+    /** Gives the hosts their files and the tunnel, creates the database roles, checks each host and starts the timers. */
+    void prepare(final Step files) throws IOException, InterruptedException {
         final List<Path> folders = folders();
         final List<Path> all = allFolders();
         requireDifferentHosts(all);
@@ -133,7 +135,7 @@ final class Installer {
             require(folder, "backup store", STORE);
         }
         for (final Path folder : folders) {
-            require(folder, "checks", checks);
+            require(folder, "checks", CHECKS);
         }
         for (final Path folder : scheduling) {
             require(folder, "schedule of backups", "systemctl enable --now bourse-backup.timer bourse-backup-verify.timer");

@@ -52,12 +52,6 @@ final class SecureCommand implements Callable<Integer> {
         { sed "/^%1$s/,/^%2$s/d" $file; echo; sed -n "/^%1$s/,/^%2$s/p" "$new/bourse.conf"; } > $file.new
         chown bourse: $file.new; mv $file.new $file; rm -r "$new"
         """.formatted(BEGIN, END);
-    /** Failures of markets, assets or the wallet are shown, but other commands mend them. */
-    private static final String CHECKS = """
-        said=$(%s check setup) || true; printf "%%s\\n" "$said"
-        printf "%%s\\n" "$said" | grep -Eq "^[0-9]+ failures"
-        ! printf "%%s\\n" "$said" | grep -Eq "^FAILURE +(name|address|ports|tunnel|plain text|PostgreSQL|Redis|backup) "
-        """.formatted(Installer.AS_BOURSE);
 
     @Mixin
     private Installer installer;
@@ -93,8 +87,7 @@ final class SecureCommand implements Callable<Integer> {
             DataFolder.deleteTree(scratch);
         }
         if (!isOnlyWriting) {
-            installer.prepare(
-                it -> installer.require(it, "configuration", AMENDMENT, "tar", "-C", it.toString(), "-c", "."), CHECKS);
+            installer.prepare(it -> installer.require(it, "configuration", AMENDMENT, "tar", "-C", it.toString(), "-c", "."));
             for (final Path folder : installer.folders()) {
                 installer.require(folder, "removal of the shared password", "rm -f /etc/bourse/" + SHARED_PASSWORD);
             }
