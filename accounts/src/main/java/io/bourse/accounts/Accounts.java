@@ -45,6 +45,7 @@ public final class Accounts {
     private final Sessions sessions;
     private final Addresses addresses;
     private final Assets assets;
+    private final Clearances clearances;
     private final Withdrawals withdrawals;
     private final Payments payments;
     private final Networks networks;
@@ -83,15 +84,16 @@ public final class Accounts {
         sessions = new Sessions(rows, owners, notices);
         credentials = new Credentials(rows, owners, addresses, notices);
         users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels, notices);
-        withdrawals = new Withdrawals(rows, owners, register, addresses, assets, notices);
+        clearances = earlier.clearances(register);
+        withdrawals = new Withdrawals(rows, owners, register, addresses, assets, notices, clearances);
         bookings = earlier.bookings();
         payments = new Payments(rows, owners, assets, notices, bookings, earlier.references());
         networks = new Networks(rows, owners, payments, notices);
         wallets = new Wallets(rows);
         controls = earlier.controls(register, assets);
         proposals = earlier.proposals();
-        settlements = earlier.settlements(notices);
-        banks = new Banks(rows, owners, register, assets);
+        settlements = earlier.settlements(notices, clearances);
+        banks = new Banks(rows, owners, register, assets, clearances);
         imports = new Imports(rows, owners, users, levels, assets, notices);
     }
 
@@ -147,17 +149,19 @@ public final class Accounts {
     }
 
     /**
-     * Answers a {@link Find} with a {@link Page}, and changes nothing. Returns null for other bytes.
+     * Answers a {@link Find} or a {@link Message.Review}, and changes nothing. Returns null for other bytes.
      *
      * @param timestampNs of the query in the log
      */
     public byte[] find(final byte[] encoded, final long timestampNs) {
-        final Find find = decode(encoded, Find.class);
+        final Message query = decode(encoded, Message.class);
         rows.at(time(Math.max(timestampNs, engine.timestampNs())));
-        if (find == null) {
-            return null;
-        }
-        return Codec.encode(register.isOpen() ? page(find) : new Page(false, List.of(), null, null, null));
+        return switch (query) {
+            case final Find it -> Codec.encode(register.isOpen() ? page(it) : new Page(false, List.of(), null, null, null));
+            case final Message.Review it when it.withdrawalIds().size() <= Message.Review.WITHDRAWALS_MAX ->
+                Codec.encode(new Message.Reviewed(clearances.of(it.withdrawalIds())));
+            case null, default -> null;
+        };
     }
 
     /** Visits the encoded rows in a defined order. They must not be changed. */
@@ -234,7 +238,8 @@ public final class Accounts {
             case final Command.NoteDeposit it -> report(new Result.Noted(networks.note(it, funds)), funds);
             case final Command.RevokeKeys it -> report(new Result.Revoked(revokeKeys(it, funds)), funds);
             case final Command.BeginReport it -> report(new Result.Attempt(withdrawals.beginReport(it, funds)), funds);
-            case final Command.Withdraw it -> report(withdrawals.request(it, funds), funds);
+            case final Command.Withdraw it -> report(withdrawals.request(it, Long.MAX_VALUE, funds), funds);
+            case final Command.WithdrawAtFee it -> report(withdrawals.request(it.withdrawal(), it.feeMax(), funds), funds);
             case final Command.Correct it -> report(payments.correct(it, funds), funds);
             case final Command.Propose it -> report(proposals.propose(it), funds);
             case final Command.Agree it -> report(proposals.agree(it.proposal(), () -> executeAgreed(it.action(), funds)), funds);
@@ -272,7 +277,7 @@ public final class Accounts {
             case final Command.EndReport it -> withdrawals.endReport(it);
             case final Command.SetNetwork it -> networks.set(it);
             case final Command.SupplyAddresses it -> networks.supply(it);
-            case final Command.NoteTransaction it -> withdrawals.noteTransaction(it, funds);
+            case final Command.NoteTransaction it -> withdrawals.noteTransaction(it);
             case final Command.NoteStatement it -> networks.note(it.statement());
             case final Command.SetWithdrawalMax it -> networks.set(it.max());
             case final Command.NoteWalletReport it -> wallets.note(it.report());
@@ -292,6 +297,7 @@ public final class Accounts {
             case final Command.RehashPassword it -> users.rehash(it);
             case final Command.SetPreference it -> mailboxes.set(it.preference());
             case final Command.CancelWithdrawal it -> settlements.cancel(it, funds);
+            case final Command.SettleBatch it -> settlements.settle(it, funds);
         }
     }
 
@@ -316,7 +322,9 @@ public final class Accounts {
             case final Command.Finish it -> report(settlements.finish(it, funds), funds);
             case final Command.Reject it -> report(settlements.reject(it, funds), funds);
             case final Command.SetBankTerms it -> banks.setTerms(it);
-            case final Command.ExportPayouts it -> banks.export(it, funds);
+            case final Command.SetBank it -> banks.set(it);
+            case final Command.ExportBatch it -> banks.export(it);
+            case final Command.ExportPayouts it -> banks.exportAll(it);
             case final Command.Pay it -> report(payments.pay(it, Payments.Sender.OPERATOR, funds), funds);
             case final Command.ResumeWithdrawals _ -> register.resumeWithdrawals();
             case final Command.SetControls it -> controls.set(it);
@@ -327,6 +335,7 @@ public final class Accounts {
         switch (action) {
             case final Command.Finish it -> settlements.finish(it, funds);
             case final Command.Reject it -> settlements.reject(it, funds);
+            case final Command.RecordPayment it -> settlements.record(it, funds);
             case final Command.OfFund it -> Refused.requireDone(insurance.apply(it, funds));
         }
     }

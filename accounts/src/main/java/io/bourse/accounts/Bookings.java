@@ -6,7 +6,9 @@ import io.bourse.accounts.data.BankRows.Booking.Doubt;
 import io.bourse.accounts.data.BankRows.Booking.Outcome;
 import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Hold;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message.Standing;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.RejectReason;
@@ -63,7 +65,15 @@ class Bookings {
         Refused.require(booking.doubt() == null, Refusal.BOOKING_HELD);
         Refused.require(booking.marks().stream().noneMatch(mark -> hasOpenDebit(booking, mark)), Refusal.BOOKING_HELD);
         Refused.require(earlier.named(it.assetId(), booking, it.userId()).isEmpty(), Refusal.CREDITED_EARLIER);
+        requireCreditable(it.userId());
         return Optional.of(booking);
+    }
+
+    void requireCreditable(final UUID userId) {
+        final Standing standing = owners.standing(owners.trader(userId));
+        Hold.ofCredit(standing.isFrozen(), standing.level()).ifPresent(hold -> {
+            throw new Refused(hold.refusal());
+        });
     }
 
     void onCredited(final Booking booking, final UUID userId) {

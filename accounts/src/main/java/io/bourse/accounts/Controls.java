@@ -40,7 +40,9 @@ class Controls {
             case final Command.ResumeWithdrawals _ -> register.areWithdrawalsPaused();
             case final Command.SetControls it -> !it.isStrict();
             case final Command.SetBankTerms it -> isRedirected(it);
-            case final Command.Pay _, final Command.Finish _, final Command.Reject _, final Command.ExportPayouts _ -> false;
+            case final Command.SetBank it -> isRedirected(it.terms());
+            case final Command.Pay _, final Command.Finish _, final Command.Reject _, final Command.ExportPayouts _,
+                final Command.ExportBatch _ -> false;
         };
     }
 

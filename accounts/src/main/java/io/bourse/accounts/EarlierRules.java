@@ -2,6 +2,8 @@ package io.bourse.accounts;
 
 import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Hold;
+import io.bourse.accounts.data.Message;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Funds;
@@ -28,9 +30,11 @@ final class EarlierRules {
     final Owners owners;
     private final Rows rows;
     private final Rules rules;
+    private final Engine engine;
 
     EarlierRules(final Rows rows, final Engine engine) {
         this.rows = rows;
+        this.engine = engine;
         rules = engine.rules();
         owners = new Owners(rows, engine) {
             @Override
@@ -56,13 +60,18 @@ final class EarlierRules {
             it.bookings().stream().anyMatch(booking -> booking.doubt() == Row.Booking.Doubt.OTHER_AMOUNT)) {
             return rules.since(V0_13);
         }
+        final Message action = switch (command) {
+            case final Command.Strictly it -> it.command();
+            case final Command.Agree it -> it.action();
+            default -> command;
+        };
+        if (!Codec.precedes(action, Command.Block.class)) {
+            return rules.since(V0_13);
+        }
         if (Codec.precedes(command, Row.Booking.class)) {
             return rules.since(V0_10) || Codec.precedes(command, Row.Listening.class);
         }
-        if (Codec.precedes(command, Command.Block.class)) {
-            return rules.since(Codec.precedes(command, Command.ForgetBankDay.class) ? V0_11 : V0_12);
-        }
-        return rules.since(V0_13);
+        return rules.since(Codec.precedes(command, Command.ForgetBankDay.class) ? V0_11 : V0_12);
     }
 
     Notices notices() {
@@ -144,13 +153,27 @@ final class EarlierRules {
         };
     }
 
-    Settlements settlements(final Notices notices) {
-        return new Settlements(rows, owners, notices) {
+    Clearances clearances(final Register register) {
+        return new Clearances(rows, owners, register, engine) {
             @Override
-            List<Row.Proposal> proposedRejections(final long withdrawalId) {
-                return rules.since(V0_11) ? super.proposedRejections(withdrawalId) : List.of();
+            List<Row.Proposal> proposals() {
+                return rules.since(V0_11) ? super.proposals() : List.of();
             }
 
+            @Override
+            boolean stops(final Hold hold, final Act act) {
+                return super.stops(hold, act) && (rules.since(V0_13) || switch (act) {
+                    case APPROVE -> false;
+                    case PAY, SIGN -> hold != Hold.REJECTION_WAITS;
+                    case SETTLE -> hold != Hold.FROZEN;
+                    case CONFIRM, RECORD -> true;
+                });
+            }
+        };
+    }
+
+    Settlements settlements(final Notices notices, final Clearances clearances) {
+        return new Settlements(rows, owners, notices, clearances) {
             @Override
             void markCancelled(final long withdrawalId) {
                 runFrom(V0_13, () -> super.markCancelled(withdrawalId));
@@ -163,6 +186,11 @@ final class EarlierRules {
             @Override
             Optional<Row.Booking> creditable(final Command.Pay it, final String asset) {
                 return rules.since(V0_11) ? super.creditable(it, asset) : Optional.empty();
+            }
+
+            @Override
+            void requireCreditable(final UUID userId) {
+                runFrom(V0_13, () -> super.requireCreditable(userId));
             }
 
             @Override

@@ -12,7 +12,6 @@ import io.bourse.accounts.data.Result;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.UserRows.Notice;
 import io.bourse.engine.Account;
-import io.bourse.engine.AccountBlock;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
 import io.bourse.engine.WithdrawalOutcome;
@@ -26,11 +25,13 @@ class Settlements {
     private final Rows rows;
     private final Owners owners;
     private final Notices notices;
+    private final Clearances clearances;
 
-    Settlements(final Rows rows, final Owners owners, final Notices notices) {
+    Settlements(final Rows rows, final Owners owners, final Notices notices, final Clearances clearances) {
         this.rows = rows;
         this.owners = owners;
         this.notices = notices;
+        this.clearances = clearances;
     }
 
     /** Refuses an outcome that only a wallet can know, and the refund of what a custodian or a bank may have paid. */
@@ -41,7 +42,8 @@ class Settlements {
         Refused.require(step != PaymentStep.REFUND_EXPORTED, Refusal.LOOSENS);
         // Only a custodian itself may contradict a proposed rejection, or one operator could have a paid withdrawal refunded.
         if (it.isSettled()) {
-            requireNoRejection(it.withdrawalId());
+            Refused.require(clearances.proposals().stream().noneMatch(each -> each.rejects(it.withdrawalId())),
+                Refusal.REJECTION_WAITS);
         }
         if (step == PaymentStep.REJECT) {
             Refused.require(!isWithCustodian(target(it.withdrawalId())), Refusal.LOOSENS);
@@ -54,8 +56,7 @@ class Settlements {
 
     /** A pause does not prevent it: after a restore, operators settle what the wallet has paid. */
     Result.Finishing finish(final Command.Finish it, final Funds funds) {
-        final Account account = funds.accountOfPending(it.withdrawalId());
-        Refused.require(account != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        Refused.require(funds.accountOfPending(it.withdrawalId()) != null, RejectReason.UNKNOWN_WITHDRAWAL);
         Networks.requireShort(Stream.ofNullable(it.transactionId()));
         final PaymentStep step = step(it);
         if (step == PaymentStep.CANCEL) {
@@ -63,18 +64,35 @@ class Settlements {
             rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(), payout.transactionId()));
             return Result.Finishing.CANCELLATION_REQUESTED;
         }
+        // What a wallet has signed leaves, whatever has happened to the account since.
         if (step == PaymentStep.SETTLE_EXPORTED) {
-            requireNoRejection(it.withdrawalId());
+            clearances.require(Clearances.Act.SETTLE, List.of(it.withdrawalId()));
         }
-        // What is signed or exported leaves, whatever has happened to the account since.
         if (step == PaymentStep.SETTLE_UNSIGNED) {
-            final Target target = target(it.withdrawalId());
-            Refused.require(account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
-            Refused.require(target != null || it.isPlay() && owners.isDemo(), Refusal.NO_ADDRESS);
-            Refused.require(target == null || !target.needsApproval(), Refusal.APPROVAL_NEEDED);
+            clearances.require(Clearances.Act.CONFIRM, List.of(it.withdrawalId()));
+            Refused.require(it.isPlay() || target(it.withdrawalId()) != null, Refusal.NO_ADDRESS);
         }
-        end(it.withdrawalId(), step, it.transactionId(), funds);
+        end(List.of(it.withdrawalId()), step, it.transactionId(), funds);
         return Result.Finishing.ENDED;
+    }
+
+    void settle(final Command.SettleBatch it, final Funds funds) {
+        final String asset = owners.symbol(it.assetId());
+        final List<Long> ids = it.withdrawalIds().stream().distinct().toList();
+        Networks.requireShort(Stream.concat(Stream.of(it.batch()), Stream.ofNullable(it.transactionId())));
+        Refused.require(!it.batch().equals(Payout.NO_BATCH), RejectReason.MALFORMED);
+        Refused.require(ids.stream().map(id -> rows.get(Payout.class, Index.BANK_PAYOUT.path(asset, it.batch(), id)))
+            .allMatch(Objects::nonNull), RejectReason.UNKNOWN_WITHDRAWAL);
+        clearances.require(Clearances.Act.SETTLE, ids);
+        end(ids, PaymentStep.SETTLE_EXPORTED, it.transactionId(), funds);
+    }
+
+    void record(final Command.RecordPayment it, final Funds funds) {
+        final PaymentStep step = step(new Command.Finish(it.withdrawalId(), true, false, it.transactionId()));
+        Networks.requireShort(Stream.of(it.transactionId()));
+        Refused.require(step.party() != PaymentStep.Party.WALLET, Refusal.WALLET_ONLY);
+        clearances.require(Clearances.Act.RECORD, List.of(it.withdrawalId()));
+        end(List.of(it.withdrawalId()), step, it.transactionId(), funds);
     }
 
     /** The reason is kept, because a signed payment ends only when its wallet has replaced it. */
@@ -94,7 +112,7 @@ class Settlements {
         // The log that a restore has lost may have had its export.
         final Row.Restore restore = rows.last(Row.Restore.class, Index.RESTORE);
         Refused.require(restore == null || it.withdrawalId() > restore.skippedId(), Refusal.NOT_CANCELLABLE);
-        end(it.withdrawalId(), PaymentStep.RETRACT, null, funds);
+        end(List.of(it.withdrawalId()), PaymentStep.RETRACT, null, funds);
         markCancelled(it.withdrawalId());
     }
 
@@ -113,14 +131,21 @@ class Settlements {
         }
     }
 
-    private void end(final long withdrawalId, final PaymentStep step, final String transactionId, final Funds funds) {
+    private void end(final List<Long> withdrawalIds, final PaymentStep step, final String transactionId, final Funds funds) {
+        final List<Row.Proposal> proposals = clearances.proposals();
+        withdrawalIds.forEach(id -> end(id, step, transactionId, proposals, funds));
+    }
+
+    private void end(
+        final long withdrawalId, final PaymentStep step, final String transactionId, final List<Row.Proposal> proposals,
+        final Funds funds) {
         final boolean isSettled = step.target() == PaymentState.SETTLED;
         final Target target = target(withdrawalId);
         final Payout payout = payout(withdrawalId);
         final String finalId = transactionId == null && payout != null ? payout.transactionId() : transactionId;
         Refused.requireDone(
             funds.finishWithdrawal(withdrawalId, isSettled ? WithdrawalOutcome.SETTLED : WithdrawalOutcome.REJECTED));
-        proposedRejections(withdrawalId).forEach(rows::remove);
+        proposals.stream().filter(it -> it.rejects(withdrawalId) || it.records(withdrawalId)).forEach(rows::remove);
         if (target != null) {
             rows.put(target.with(target.needsApproval(), target.reportAttempts(), target.nextReport(),
                 isSettled ? Target.State.SETTLED : Target.State.REJECTED));
@@ -132,14 +157,6 @@ class Settlements {
         if (isOnChain(payout)) {
             Networks.add(rows, Networks.of(rows, payout.network(), payout.asset()), isSettled ? -payout.amount() : 0);
         }
-    }
-
-    private void requireNoRejection(final long withdrawalId) {
-        Refused.require(proposedRejections(withdrawalId).isEmpty(), Refusal.REJECTION_WAITS);
-    }
-
-    List<Row.Proposal> proposedRejections(final long withdrawalId) {
-        return rows.list(Row.Proposal.class, Index.PROPOSAL.path()).stream().filter(it -> it.rejects(withdrawalId)).toList();
     }
 
     private void announce(final Target target, final PaymentStep step, final String transactionId) {

@@ -11,8 +11,6 @@ import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Result;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.UserRows.User;
-import io.bourse.engine.Account;
-import io.bourse.engine.AccountBlock;
 import io.bourse.engine.CommandResult;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
@@ -37,10 +35,12 @@ final class Withdrawals {
     private final Addresses addresses;
     private final Assets assets;
     private final Notices notices;
+    private final Clearances clearances;
 
     Withdrawals(
         final Rows rows, final Owners owners, final Register register, final Addresses addresses, final Assets assets,
-        final Notices notices) {
+        final Notices notices, final Clearances clearances) {
+        this.clearances = clearances;
         this.notices = notices;
         this.rows = rows;
         this.owners = owners;
@@ -49,7 +49,7 @@ final class Withdrawals {
         this.assets = assets;
     }
 
-    Result.Withdrawn request(final Command.Withdraw it, final Funds funds) {
+    Result.Withdrawn request(final Command.Withdraw it, final long feeMax, final Funds funds) {
         final User user = owners.trader(it.userId());
         final String asset = owners.symbol(it.assetId());
         final UUID id = it.idempotencyId();
@@ -65,12 +65,13 @@ final class Withdrawals {
         if (it.addressId() == 0) {
             return requireWithdrawn(it, user, it.settleAtOnce(), funds);
         }
-        return requestTo(addresses.external(user.userId(), it.addressId(), asset), it, user, funds);
+        return requestTo(addresses.external(user.userId(), it.addressId(), asset), it, feeMax, user, funds);
     }
 
-    private Result.Withdrawn requestTo(final Row.Address address, final Command.Withdraw it, final User user, final Funds funds) {
+    private Result.Withdrawn requestTo(
+        final Row.Address address, final Command.Withdraw it, final long feeMax, final User user, final Funds funds) {
         final String asset = address.asset();
-        final Route route = route(address, it.amount());
+        final Route route = route(address, it.amount(), feeMax);
         requireWithinLimit(it.idempotencyId(), user, asset, it.amount());
         final boolean needsApproval = needsApproval(user, asset, it.amount());
         final boolean isByCustodian = route.equals(Route.CUSTODIAN);
@@ -138,6 +139,7 @@ final class Withdrawals {
             return;
         }
         Refused.require(target.needsApproval(), Refusal.NO_APPROVAL_NEEDED);
+        clearances.require(Clearances.Act.APPROVE, List.of(it.withdrawalId()));
         rows.put(new Approval(target.idempotencyId(), it.operatorId(), rows.now()));
         if (before.stream().filter(each -> owners.isInOffice(each.userId())).count() + 1 >= Approval.NEEDED) {
             rows.put(target.with(false, target.reportAttempts(), target.nextReport(), target.status()));
@@ -149,7 +151,7 @@ final class Withdrawals {
     }
 
     /** The first transaction claims the payout. Each further one replaces the newest, so two wallets cannot both pay. */
-    void noteTransaction(final Command.NoteTransaction it, final Funds funds) {
+    void noteTransaction(final Command.NoteTransaction it) {
         final Payout payout = payout(it.withdrawalId());
         Refused.require(payout != null, RejectReason.UNKNOWN_WITHDRAWAL);
         Refused.require(payout.isOnChain(), RejectReason.UNKNOWN_WITHDRAWAL);
@@ -166,21 +168,16 @@ final class Withdrawals {
             return;
         }
         Refused.require(PaymentStep.SIGN.leaves(payout.status()), Refusal.NOT_DUE);
-        Refused.require(!register.areWithdrawalsPaused(), Refusal.NOT_DUE);
-        Refused.require(!Wallets.instructions(rows, payout.network()).isPaused(), Refusal.NOT_DUE);
-        Refused.require(funds.accountOfPending(it.withdrawalId()).block() != AccountBlock.FROZEN, Refusal.NOT_DUE);
+        Refused.require(clearances.allowing(Clearances.Act.SIGN).test(it.withdrawalId()), Refusal.NOT_DUE);
         rows.put(payout.with(PaymentStep.SIGN.target(), it.slot(), ids, it.transactionId()));
     }
 
     /** The history proposes reports, and it may be behind: only here it is known that a withdrawal is still to be paid. */
     int beginReport(final Command.BeginReport it, final Funds funds) {
-        final Account account = funds.accountOfPending(it.withdrawalId());
         final Target target = target(it.withdrawalId());
-        Refused.require(account != null, Refusal.NOT_DUE);
-        Refused.require(account.block() != AccountBlock.FROZEN, Refusal.NOT_DUE);
+        Refused.require(funds.accountOfPending(it.withdrawalId()) != null, Refusal.NOT_DUE);
         Refused.require(target != null, Refusal.NOT_DUE);
-        Refused.require(!target.needsApproval(), Refusal.NOT_DUE);
-        Refused.require(!register.areWithdrawalsPaused(), Refusal.NOT_DUE);
+        Refused.require(clearances.allowing(Clearances.Act.PAY).test(it.withdrawalId()), Refusal.NOT_DUE);
         Refused.require(target.nextReport() != null, Refusal.NOT_DUE);
         Refused.require(!target.nextReport().isAfter(rows.now()), Refusal.NOT_DUE);
         rows.put(target.with(false, target.reportAttempts() + 1, rows.now().plus(SENDING), target.status()));
@@ -200,11 +197,13 @@ final class Withdrawals {
         static final Route CUSTODIAN = new Route(Payout.CUSTODIAN, 0);
     }
 
-    /** Refuses an amount that cannot be paid to the address. */
-    private Route route(final Row.Address address, final long amount) {
+    /** Refuses an amount that cannot be paid to the address. The fee comes first, because the minimum rises with it. */
+    private Route route(final Row.Address address, final long amount, final long feeMax) {
         final String asset = address.asset();
         if (address.network() != null) {
-            return onChain(Networks.of(rows, address.network(), asset), asset, amount);
+            final Row.Network network = Networks.of(rows, address.network(), asset);
+            Refused.require(network.withdrawalFee() <= feeMax, Refusal.FEE_CHANGED);
+            return onChain(network, asset, amount);
         }
         final boolean hasNetwork =
             rows.list(Row.Network.class, Index.NETWORK.path()).stream().anyMatch(each -> each.asset().equals(asset));
@@ -213,6 +212,7 @@ final class Withdrawals {
         if (bank == null) {
             return Route.CUSTODIAN;
         }
+        Refused.require(bank.withdrawalFee() <= feeMax, Refusal.FEE_CHANGED);
         Refused.require(amount >= bank.minWithdrawal(), Refusal.BELOW_BANK_MINIMUM);
         return new Route(Payout.BANK, bank.withdrawalFee());
     }

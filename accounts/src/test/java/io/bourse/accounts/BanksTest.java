@@ -1,7 +1,10 @@
 package io.bourse.accounts;
 
+import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Hold;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.AccountBlock;
 import io.bourse.engine.RuleLevel;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 final class BanksTest {
     private static final UUID USER = new UUID(1, 1);
@@ -137,6 +141,116 @@ final class BanksTest {
         bench.run(rejection.proposal());
         assertEquals("OK", bench.run(new Command.Finish(id, true, false)));
         assertEquals(1, bench.find(Index.PROPOSAL).size());
+    }
+
+    @Test
+    void shouldNeitherApproveNorSettleForABlockedCustomerUnlessTwoOperatorsRecordThePayment() {
+        bench.run(terms("1", 2));
+        bench.run(new Command.SetLimit(Bench.ASSET, null, 30L, null, null));
+        final long held = withdraw(31);
+        final long id = withdraw(10);
+        export("a");
+        final UUID first = bench.user(4, "OPERATOR");
+        assertEquals(new Message.Clearance(held, List.of(Hold.APPROVAL), true, false, false, false), clearance(held));
+        bench.block(1, AccountBlock.TRADING);
+        assertEquals(new Message.Clearance(id, List.of(), false, true, true, true), clearance(id));
+        bench.block(1, AccountBlock.FROZEN);
+
+        assertEquals(new Message.Clearance(id, List.of(Hold.FROZEN), false, false, false, true), clearance(id));
+        assertFalse(clearance(held).mayApprove());
+        assertEquals("FROZEN", bench.run(new Command.Approve(held, first)));
+        assertEquals("FROZEN", bench.run(new Command.Finish(id, true, false)));
+        assertEquals("FROZEN", settle("a", id));
+        bench.run(payment(held, first));
+        bench.run(payment(id, first));
+        bench.run(payment(id, first));
+        assertEquals(41, bench.engine.locked(1, Bench.ASSET));
+        final UUID second = bench.user(5, "OPERATOR");
+        assertEquals("APPROVAL_NEEDED", bench.run(payment(held, second)));
+        assertEquals("OK", bench.run(payment(id, second)));
+        assertEquals(31, bench.engine.locked(1, Bench.ASSET));
+        assertEquals("OK", bench.run(new Command.Reject(held, "blocked")));
+        assertEquals(List.of(), bench.find(Index.PROPOSAL));
+    }
+
+    @Test
+    void shouldSettleAllNamedWithdrawalsOfABatchOrNone() {
+        bench.run(terms("1", 2));
+        final long first = withdraw(10);
+        final long second = withdraw(11);
+        final long disputed = withdraw(12);
+        final long waiting = withdraw(13);
+        assertEquals("OK", bench.run(new Command.ExportBatch(Bench.ASSET, "a", List.of(first, second, disputed, first, 99L))));
+        bench.run(rejection(disputed, bench.user(4, "OPERATOR"), "returned"));
+        bench.accounts.onRestored(bench.next(), new Row.Restore(1_000, null), () -> { });
+
+        assertEquals(new Message.Clearance(first, List.of(Hold.PAUSED), false, false, true, true), clearance(first));
+        assertEquals("REJECTION_WAITS", settle("a", first, disputed));
+        assertEquals("UNKNOWN_WITHDRAWAL", settle("a", first, waiting));
+        assertEquals("UNKNOWN_WITHDRAWAL", settle("b", first));
+        assertEquals("MALFORMED", settle(Row.Payout.NO_BATCH, waiting));
+        assertEquals(46, bench.engine.locked(1, Bench.ASSET));
+        assertEquals("OK", settle("a", first, second, first));
+        assertEquals(25, bench.engine.locked(1, Bench.ASSET));
+    }
+
+    @Test
+    void shouldRefuseAHigherFeeOfABankOrANetworkButRepeatTheFirstOutcome() {
+        bench.run(terms("1", 2));
+        final Command.Withdraw first = new Command.Withdraw(Bench.id("1"), USER, Bench.ASSET, 10, addressId, false);
+        assertEquals("FEE_CHANGED", bench.run(new Command.WithdrawAtFee(first, 1)));
+        assertEquals("OK", bench.run(new Command.WithdrawAtFee(first, 3)));
+        bench.run(terms("1", 9));
+        assertEquals("OK", bench.run(new Command.WithdrawAtFee(first, 3)));
+        assertEquals(90, bench.engine.available(1, Bench.ASSET));
+
+        bench.run(new Command.SetNetwork(Bench.ASSET, new Row.Network("N", "A", "text", false, 1, 0, 10, 5, 1, false, 0)));
+        bench.run(new Command.AddAddress(USER, Bench.ASSET, "there", "", 0, "N", null));
+        final Command.Withdraw onChain = new Command.Withdraw(Bench.id("2"), USER, Bench.ASSET, 10, addressId + 1, false);
+        assertEquals("FEE_CHANGED", bench.run(new Command.WithdrawAtFee(onChain, 4)));
+        assertEquals("OK", bench.run(new Command.WithdrawAtFee(onChain, 5)));
+        final long id = bench.result.subjectId;
+        assertEquals(new Message.Clearance(id, List.of(Hold.NETWORK_CLOSED), false, false, true, true), clearance(id));
+    }
+
+    @Test
+    void shouldNotReportAWithdrawalWhoseRejectionWaits() {
+        final long id = withdraw(10);
+        bench.run(rejection(id, bench.user(4, "OPERATOR"), "unpaid"));
+        assertEquals("NOT_DUE", bench.run(new Command.BeginReport(id)));
+    }
+
+    @Test
+    void shouldReplayAnApprovalAndASettlementOfRelease012DespiteABlock() {
+        bench = new Bench(RuleLevel.V0_12);
+        bench.run(new Command.Open());
+        bench.run(new Command.SetControls(false));
+        fund();
+        bench.run(terms("1", 2));
+        bench.run(new Command.SetLimit(Bench.ASSET, null, 30L, null, null));
+        final long held = withdraw(31);
+        final long id = withdraw(10);
+        export("a");
+        bench.block(1, AccountBlock.FROZEN);
+        final UUID operator = bench.user(4, "OPERATOR");
+        assertEquals("MALFORMED", bench.run(payment(id, operator)));
+        assertEquals("OK", bench.run(new Command.Approve(held, operator)));
+        assertEquals("OK", bench.run(new Command.Finish(id, true, false)));
+    }
+
+    private String settle(final String batch, final Long... ids) {
+        return bench.run(new Command.SettleBatch(Bench.ASSET, batch, List.of(ids), null));
+    }
+
+    private Message.Clearance clearance(final long id) {
+        final byte[] answer = bench.accounts.find(Codec.encode(new Message.Review(List.of(id))), bench.nowNs);
+        return Codec.decode(answer, Message.Reviewed.class).clearances().getFirst();
+    }
+
+    private static Command.Agree payment(final long id, final UUID operator) {
+        final String request = "POST /api/v1/admin/withdrawals/" + id + "/payment?transaction_id=REF";
+        return new Command.Agree(
+            new Command.Propose(Bench.id(request), operator, request, true), new Command.RecordPayment(id, "REF"));
     }
 
     private static Command.Agree rejection(final long id, final UUID operator, final String reason) {

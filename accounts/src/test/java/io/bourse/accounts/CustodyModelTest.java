@@ -37,7 +37,7 @@ class CustodyModelTest {
         Withdrawals # other.requested().plus(Target.COUNTED).isAfter(rows.now()) # true
         Withdrawals # .count() + 1 >= Approval.NEEDED # .count() >= 0
         Withdrawals # owners.isSamePerson(each.userId(), it.operatorId()) # false
-        Withdrawals # account.block() != AccountBlock.FROZEN, Refusal.NOT_DUE # true, Refusal.NOT_DUE
+        Clearances # account.block() == AccountBlock.FROZEN # false
         Withdrawals # !(it.isPlay() && owners.isDemo()) # !it.isPlay()
         Addresses # !address.usable().isAfter(rows.now()) # true
         Addresses # each.usable().isBefore(usable) # true

@@ -159,7 +159,10 @@ final class NaiveCustody {
         if (withdrawal == null) {
             return "UNKNOWN_WITHDRAWAL";
         }
-        if (withdrawal.isHeld()) {
+        if (withdrawal.isHeld() && !withdrawal.approvers.contains(it.operatorId())) {
+            if (frozen.contains(withdrawal.user)) {
+                return "FROZEN";
+            }
             withdrawal.approvers.add(it.operatorId());
         }
         return withdrawal.approvers.contains(it.operatorId()) ? "OK" : "NO_APPROVAL_NEEDED";

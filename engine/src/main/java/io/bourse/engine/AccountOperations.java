@@ -38,6 +38,11 @@ public final class AccountOperations {
         return result;
     }
 
+    /** The owner of a pending withdrawal; null if there is none. This is no command. */
+    public Account accountOfPending(final long withdrawalId) {
+        return transfers.accountOfPending(withdrawalId);
+    }
+
     /**
      * Refuses the new orders of some accounts with ACCOUNT_BLOCKED. Their open orders stay, and can be cancelled. The permission
      * is no part of the engine's state.

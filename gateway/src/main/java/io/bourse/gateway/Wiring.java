@@ -76,6 +76,7 @@ import io.bourse.gateway.business.consent.PasswordChanges;
 import io.bourse.gateway.business.consent.PresentCredentials;
 import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.custody.Banks;
+import io.bourse.gateway.business.custody.Batches;
 import io.bourse.gateway.business.custody.Custody;
 import io.bourse.gateway.business.custody.CustodyWebhook;
 import io.bourse.gateway.business.custody.Funds;
@@ -207,7 +208,8 @@ public final class Wiring {
         final List<Route> routes = Api.operatorRoutes(audit, resources(true),
             new OverviewResource(cluster, catalogue, registry, users, history, overview, readYourWrites, status, funds,
                 survey::read, clients::describe),
-            new BackOfficeResource(catalogue, users, storedOrders, overview, readYourWrites));
+            new BackOfficeResource(catalogue, registry, users, storedOrders, overview, readYourWrites,
+                new Batches(registry, custody)));
         return new Router(kind.guarded(routes), WebPages.loadForOperators(options.brand()), authenticator, origins,
             request -> null, workers, options.rateLimits());
     }
@@ -295,7 +297,7 @@ public final class Wiring {
                 readYourWrites, isDemo, controls).routes(),
             new NetworkResource(catalogue, registry, custody).routes(),
             new BankResource(catalogue, users, banks).routes(),
-            new BankAccountResource(catalogue, banks).routes(),
+            new BankAccountResource(catalogue, banks, new Batches(registry, custody)).routes(),
             new BankStatementResource(catalogue, registry, users, overview, readYourWrites).routes(),
             new BookingResource(catalogue, registry, users, overview, readYourWrites).routes(),
             new WalletResource(cluster, catalogue, registry, users, authenticator, custody, isDemo, controls).routes(),

@@ -64,7 +64,9 @@ public final class Codec {
         Row.Booking.class, Row.BankBook.class, Row.BankDay.class, Row.BankColumns.class, Message.Evidence.class,
         Command.NoteBookings.class, Command.NoteBankDays.class, Command.SetBankColumns.class, Command.DecideBooking.class,
         Command.Agree.class, Command.PayFund.class, Command.DelistAtPrice.class, Command.ShareDeficit.class,
-        Command.ForgetBankDay.class, Command.Block.class, Command.MoveFeesToQuote.class);
+        Command.ForgetBankDay.class, Command.Block.class, Command.MoveFeesToQuote.class,
+        Message.Review.class, Message.Reviewed.class, Message.Clearance.class, Row.PostalAddress.class, Command.SetBank.class,
+        Command.WithdrawAtFee.class, Command.ExportBatch.class, Command.SettleBatch.class, Command.RecordPayment.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

@@ -181,6 +181,10 @@ public sealed interface Command extends Message {
         implements Returning<Result.Withdrawn> {
     }
 
+    /** Begins a withdrawal unless its fee is higher than this. A repeat is not compared with the present fee. */
+    record WithdrawAtFee(Withdraw withdrawal, long feeMax) implements Returning<Result.Withdrawn> {
+    }
+
     /**
      * Moves money to a user. Outside the caller's family it needs an address and counts towards the daily limit.
      *
@@ -433,7 +437,23 @@ public sealed interface Command extends Message {
     record SetBankTerms(int assetId, Row.BankTerms terms) implements Command, Controlled {
     }
 
-    /** Puts the bank withdrawals that may be paid into a batch, unless a batch of this name is still open. */
+    /** Sets the terms together with the address of the account's holder. */
+    record SetBank(SetBankTerms terms, Row.PostalAddress address) implements Command, Controlled {
+    }
+
+    /** Puts those of these bank withdrawals that may be paid into a batch, unless a batch of this name is still open. */
+    record ExportBatch(int assetId, String batch, List<Long> withdrawalIds) implements Command, Controlled {
+    }
+
+    /** Settles all these withdrawals of a batch, or none. */
+    record SettleBatch(int assetId, String batch, List<Long> withdrawalIds, @Nullable String transactionId) implements Command {
+    }
+
+    /** Settles a withdrawal that has been paid, although its owner may have been blocked since. */
+    record RecordPayment(long withdrawalId, String transactionId) implements Agreeable {
+    }
+
+    /** Like {@link ExportBatch} for all that wait, as the gateways of release 0.12.0 send it. */
     record ExportPayouts(int assetId, String batch) implements Command, Controlled {
     }
 

@@ -103,6 +103,11 @@ public interface ExchangeRows {
             return request.startsWith("POST /api/v1/admin/withdrawals/" + withdrawalId + "?");
         }
 
+        /** Whether it asks to record the payment of a withdrawal. */
+        public boolean records(final long withdrawalId) {
+            return request.startsWith("POST /api/v1/admin/withdrawals/" + withdrawalId + "/payment?");
+        }
+
         @Override
         public List<byte[]> paths() {
             return List.of(Index.PROPOSAL.path(proposalId));

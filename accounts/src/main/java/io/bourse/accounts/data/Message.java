@@ -10,7 +10,8 @@ import java.util.UUID;
 /** A record that {@link Codec} writes. Logs keep it for ever, so a component is only ever added, at the end. */
 public sealed interface Message
     permits Row, Command, Command.Controlled, Command.OfImport, Message.Find, Message.Page, Message.Standing, Message.Wait,
-    Command.OfMail, Command.OfBookings, Command.Agreeable, Message.Evidence {
+    Command.OfMail, Command.OfBookings, Command.Agreeable, Message.Evidence, Message.Review, Message.Reviewed,
+    Message.Clearance {
     /** Longest encoded command or page, in bytes. With its headers it fits into one message of the cluster. */
     int LENGTH_MAX = 7_000;
 
@@ -48,6 +49,28 @@ public sealed interface Message
      */
     record Standing(boolean isFrozen, boolean isTradingBlocked, long masterAccountId,
         @Nullable Row.Level level) implements Message {
+    }
+
+    /** Asks what may be done with withdrawals. */
+    record Review(List<Long> withdrawalIds) implements Message {
+        /** The answer for so many fits into {@link #LENGTH_MAX}. */
+        public static final int WITHDRAWALS_MAX = 50;
+    }
+
+    /** The answer to a {@link Review}. It leaves out the withdrawals that are not pending. */
+    record Reviewed(List<Clearance> clearances) implements Message {
+    }
+
+    /**
+     * What may be done with a pending withdrawal now.
+     *
+     * @param mayPay    whether it may be exported, written into a file, reported or paid
+     * @param maySettle whether one operator may settle it
+     * @param mayRecord whether two operators may record its payment
+     */
+    record Clearance(
+        long withdrawalId, List<Hold> holds, boolean mayApprove, boolean mayPay, boolean maySettle, boolean mayRecord)
+        implements Message {
     }
 
     /** Why a withdrawal is still open. */

@@ -34,7 +34,8 @@ public record PackedResult(long subjectId, int count, long available, long locke
             case Command.Pay _, Command.Correct _, Command.Propose _, Command.Agree _ -> Result.Approval.values()[count];
             case Command.Finish _, Command.Reject _ -> Result.Finishing.values()[count];
             case Command.Transfer _ -> new Result.Balance(available, locked);
-            case Command.Withdraw _ -> new Result.Withdrawn(subjectId, count == 1, new Result.Balance(available, locked));
+            case Command.Withdraw _, Command.WithdrawAtFee _ ->
+                new Result.Withdrawn(subjectId, count == 1, new Result.Balance(available, locked));
         };
         return (R) result;
     }

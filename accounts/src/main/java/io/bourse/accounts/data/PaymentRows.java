@@ -231,6 +231,15 @@ public interface PaymentRows {
         }
     }
 
+    /** Where the holder of the {@link BankTerms} resides. Optional texts are empty, and the country is a code of ISO 3166. */
+    record PostalAddress(String asset, String street, String buildingNumber, String postCode, String town, String country)
+        implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.POSTAL_ADDRESS.path(asset));
+        }
+    }
+
     /** Why an operator has rejected a withdrawal. The audit log keeps the reason for longer. */
     record Rejection(UUID userId, long withdrawalId, String reason, Instant rejected) implements Row {
         /** Maximum number of a user; another one replaces the oldest. */

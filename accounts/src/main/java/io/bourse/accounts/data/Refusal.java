@@ -30,7 +30,7 @@ public enum Refusal {
     NO_APPROVAL_NEEDED,
     /** The withdrawal is from before addresses, and can only be rejected. */
     NO_ADDRESS,
-    /** The owner of the withdrawal is frozen. */
+    /** The owner of the withdrawal or the booking is frozen. */
     FROZEN,
     /** The withdrawal is not to be reported now. */
     NOT_DUE,
@@ -80,5 +80,7 @@ public enum Refusal {
     /** An operator has proposed to reject the withdrawal, so it may not have been paid. */
     REJECTION_WAITS,
     /** The user has got a stricter block than the sender knew. */
-    STRICTER_BLOCK
+    STRICTER_BLOCK,
+    /** The fee of the withdrawal is higher than its sender accepts. */
+    FEE_CHANGED
 }

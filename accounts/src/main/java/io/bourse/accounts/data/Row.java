@@ -11,7 +11,7 @@ import java.util.UUID;
  * <p>The kinds are declared by subject in the interfaces that this one extends, and are used as in {@code Row.User}.
  */
 public sealed interface Row extends Message, LoginRows, UserRows, PaymentRows, NetworkRows, ExchangeRows, BankRows
-    permits BankRows.Booking, BankRows.BankBook, BankRows.BankDay, BankRows.BankColumns,
+    permits BankRows.Booking, BankRows.BankBook, BankRows.BankDay, BankRows.BankColumns, PaymentRows.PostalAddress,
     LoginRows.Key, LoginRows.Factor, LoginRows.Passkey, LoginRows.Listening, LoginRows.Challenge,
     LoginRows.RecoveryCode, LoginRows.Session, LoginRows.CodeAttempts, LoginRows.MasterKeys, UserRows.User, UserRows.Erasure,
     UserRows.Level, UserRows.LevelLimit, UserRows.Verification, UserRows.Mailbox, UserRows.MailCode, UserRows.Notice,

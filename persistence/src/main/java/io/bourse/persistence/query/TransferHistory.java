@@ -7,6 +7,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 
+import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -25,7 +26,7 @@ import static io.bourse.persistence.query.History.bounded;
 
 /** Reads deposits, withdrawals and transfers. Calls block and fail like those of {@link History}. */
 public final class TransferHistory {
-    /** Withdrawals that must not be paid now. */
+    /** Narrows a search down. Only the members decide whether a withdrawal may be paid. */
     private static final Condition HELD = WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isNotDistinctFrom(true).or(ACCOUNTS.BLOCKED)
         .orExists(DSL.selectOne().from(ACCOUNTS_STATUS).where(ACCOUNTS_STATUS.WITHDRAWALS_PAUSED.isNotNull()));
 
@@ -81,6 +82,21 @@ public final class TransferHistory {
             }, row.get(TRANSFERS.STATUS).getLiteral(), transferRow(row.into(TRANSFERS), null, null),
             clearingId != null &&
                 (clearingId.equals(row.get(TRANSFERS.ACCOUNT_ID)) || clearingId.equals(row.get(TRANSFERS.TO_ACCOUNT_ID)))));
+    }
+
+    /** The fees of those withdrawals that go to an address, by their ids. */
+    public Map<Long, Long> withdrawalFees(final List<Long> withdrawalIds) {
+        return withdrawalIds.isEmpty() ? Map.of() : dsl.select(PAYOUTS.WITHDRAWAL_ID, PAYOUTS.FEE).from(PAYOUTS)
+            .where(PAYOUTS.WITHDRAWAL_ID.in(withdrawalIds)).fetchMap(PAYOUTS.WITHDRAWAL_ID, PAYOUTS.FEE);
+    }
+
+    /** The fees of an account's withdrawals that were settled in a period, by asset id. The end is exclusive. */
+    public Map<Integer, BigDecimal> withdrawalFees(final long accountId, final long fromNs, final long toNs) {
+        return dsl.select(TRANSFERS.ASSET_ID, DSL.sum(PAYOUTS.FEE)).from(PAYOUTS)
+            .join(TRANSFERS).on(TRANSFERS.WITHDRAWAL_ID.eq(PAYOUTS.WITHDRAWAL_ID))
+            .where(PAYOUTS.ACCOUNT_ID.eq(accountId), TRANSFERS.STATUS.eq(TransferStatus.SETTLED))
+            .and(TRANSFERS.FINISHED_NS.ge(fromNs)).and(TRANSFERS.FINISHED_NS.lt(toNs))
+            .groupBy(TRANSFERS.ASSET_ID).fetchMap(TRANSFERS.ASSET_ID, row -> row.value2());
     }
 
     /**

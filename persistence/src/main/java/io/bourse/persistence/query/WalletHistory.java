@@ -9,11 +9,12 @@ import org.jooq.Records;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 import static io.bourse.persistence.jooq.Tables.DEPOSITS;
 import static io.bourse.persistence.jooq.Tables.PAYOUTS;
@@ -34,8 +35,8 @@ public final class WalletHistory {
         int limit) {
     }
 
-    /** The open bank withdrawals of an asset in one batch, or with a null name those that wait for one. */
-    public record BankBatch(String asset, String name, int count, BigDecimal netAmount) {
+    /** A batch of bank withdrawals. A null name stands for those that wait for one. */
+    public record BankBatch(String asset, String name) {
     }
 
     WalletHistory(final DSLContext dsl) {
@@ -69,10 +70,16 @@ public final class WalletHistory {
 
     /** The batches with open withdrawals, oldest first. */
     public List<BankBatch> bankBatches(final int limit) {
-        return dsl.select(PAYOUTS.ASSET, PAYOUTS.SLOT, DSL.count(), DSL.sum(PAYOUTS.AMOUNT.minus(PAYOUTS.FEE))).from(PAYOUTS)
+        return dsl.select(PAYOUTS.ASSET, PAYOUTS.SLOT).from(PAYOUTS)
             .where("status in ('WAITING', 'PAYING')").and(PAYOUTS.NETWORK.eq(Row.Payout.BANK))
             .groupBy(PAYOUTS.ASSET, PAYOUTS.SLOT).orderBy(DSL.min(PAYOUTS.WITHDRAWAL_ID)).limit(limit)
             .fetch(Records.mapping(BankBatch::new));
+    }
+
+    /** The payouts of those withdrawals that have one. */
+    public Map<Long, Row.Payout> payoutsById(final Collection<Long> withdrawalIds) {
+        return withdrawalIds.isEmpty() ? Map.of() : dsl.selectFrom(PAYOUTS).where(PAYOUTS.WITHDRAWAL_ID.in(withdrawalIds))
+            .fetchMap(PAYOUTS.WITHDRAWAL_ID, row -> AccountTable.read(Row.Payout.class, row));
     }
 
     /** The payouts whose newest or final transaction this is. */

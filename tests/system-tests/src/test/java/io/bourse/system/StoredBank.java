@@ -27,7 +27,7 @@ final class StoredBank implements StoredExchange.Part {
         operator.post(API + "/admin/assets/EUR/bank",
             Map.of("account_holder", "Bourse", "account_number", "DE89370400440532013000", "withdrawal_fee", "1")).ok();
         addressId = session.post(API + "/user/addresses",
-            Map.of("asset", "EUR", "address", "GB82WEST12345698765432", "memo", "Carol")).ok().text("address_id");
+            Map.of("asset", "EUR", "address", "NL91ABNA0417164300", "memo", "Carol")).ok().text("address_id");
     }
 
     @Override

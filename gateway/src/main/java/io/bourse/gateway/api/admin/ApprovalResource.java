@@ -4,7 +4,6 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.gateway.api.rest.NetworkResource;
-import io.bourse.gateway.business.custody.Withdrawal;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
@@ -40,8 +39,8 @@ public final class ApprovalResource {
 
     public List<Route> routes() {
         return List.of(
-            Route.get(PATH, OPERATE,
-                many(Withdrawal.class, call -> CustodyResource.pending(catalogue, history, readYourWrites, call, true)),
+            Route.get(PATH, OPERATE, many(CustodyResource.Pending.class,
+                call -> CustodyResource.pending(catalogue, registry, history, readYourWrites, call, true)),
                 Field.id("after"), Field.integer("limit")),
             Route.post(PATH + "/{id}", OPERATE, one(Approved.class, this::approve)).optionalBody());
     }

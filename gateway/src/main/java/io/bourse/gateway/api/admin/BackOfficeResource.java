@@ -9,6 +9,9 @@ import io.bourse.gateway.api.rest.ShownOrder;
 import io.bourse.gateway.api.rest.StatementResource;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.api.rest.WalletResponses;
+import io.bourse.gateway.business.custody.Batches;
+import io.bourse.gateway.business.custody.Verdict;
+import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
@@ -28,14 +31,18 @@ import io.bourse.persistence.query.TransferHistory.TransferRow;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.bourse.gateway.api.rest.StatementResource.coins;
@@ -55,10 +62,14 @@ public final class BackOfficeResource {
     private final StoredOrders storedOrders;
     private final ReadYourWrites readYourWrites;
     private final Overview overview;
+    private final Registry registry;
+    private final Batches batches;
 
     public BackOfficeResource(
-        final Catalogue catalogue, final Users users, final StoredOrders storedOrders, final Overview overview,
-        final ReadYourWrites readYourWrites) {
+        final Catalogue catalogue, final Registry registry, final Users users, final StoredOrders storedOrders,
+        final Overview overview, final ReadYourWrites readYourWrites, final Batches batches) {
+        this.registry = registry;
+        this.batches = batches;
         this.catalogue = catalogue;
         this.users = users;
         this.storedOrders = storedOrders;
@@ -102,9 +113,6 @@ public final class BackOfficeResource {
 
     private Payments payments() {
         readYourWrites.awaitAll();
-        final Function<Boolean, List<Owned<WalletResponses.Payout>>> payouts = areOpen -> owned(
-            overview.wallets().payouts(areOpen, ROWS_MAX), Row.Payout::accountId,
-            row -> WalletResponses.Payout.of(catalogue.asset(row.asset()), row));
         return new Payments(
             owned(overview.wallets().openDeposits(ROWS_MAX), Row.Deposit::accountId,
                 row -> WalletResponses.Deposit.of(catalogue.asset(row.asset()), row)),
@@ -112,14 +120,34 @@ public final class BackOfficeResource {
                 final Asset asset = catalogue.requiredAsset(row.assetId());
                 return new Credit(row.idempotencyId(), asset.symbol(), asset.amountText(row.amount()),
                     TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
-            }), payouts.apply(true), payouts.apply(false));
+            }), openPayouts(), owned(overview.wallets().payouts(false, ROWS_MAX), Row.Payout::accountId, this::text));
+    }
+
+    private List<Owned<OpenPayout>> openPayouts() {
+        final List<Row.Payout> rows = overview.wallets().payouts(true, ROWS_MAX);
+        final LongFunction<Verdict> verdicts = Verdict.ofAll(registry, rows.stream().map(Row.Payout::withdrawalId).toList());
+        final Map<Long, Verdict> ofBanks = rows.stream().filter(Row.Payout::isByBank)
+            .collect(Collectors.groupingBy(Row.Payout::asset)).entrySet().stream()
+            .flatMap(each -> batches.items(catalogue.asset(each.getKey()), each.getValue()).stream())
+            .collect(Collectors.toMap(it -> it.payout().withdrawalId(), Batches.Item::verdict));
+        return owned(rows, Row.Payout::accountId,
+            row -> new OpenPayout(text(row), ofBanks.getOrDefault(row.withdrawalId(), verdicts.apply(row.withdrawalId()))));
+    }
+
+    private WalletResponses.Payout text(final Row.Payout row) {
+        return WalletResponses.Payout.of(catalogue.asset(row.asset()), row);
     }
 
     private List<BankBatch> bankBatches() {
         readYourWrites.awaitAll();
-        return overview.wallets().bankBatches(ROWS_MAX).stream().map(row ->
-            new BankBatch(row.asset(), row.name(), row.count(), coins(catalogue.asset(row.asset()), row.netAmount())))
-            .toList();
+        return overview.wallets().bankBatches(ROWS_MAX).stream().map(row -> {
+            final List<Batches.Item> items =
+                batches.items(catalogue.asset(row.asset()), Objects.requireNonNullElse(row.name(), Row.Payout.NO_BATCH));
+            final List<BigDecimal> due = items.stream().filter(Batches.Item::mayPay).map(it -> it.payment().amount()).toList();
+            return new BankBatch(row.asset(), row.name(), due.size(),
+                due.stream().reduce(BigDecimal.ZERO, BigDecimal::add).stripTrailingZeros().toPlainString(), ShownTransfer.of(
+                    items.stream().sorted(Comparator.comparing(Batches.Item::mayPay)).limit(Row.Payout.PER_BATCH_MAX).toList()));
+        }).toList();
     }
 
     private <R, T> List<Owned<T>> owned(final List<R> rows, final Function<R, Long> accountId, final Function<R, T> shown) {
@@ -177,7 +205,11 @@ public final class BackOfficeResource {
     record Owned<T>(Person user, @JsonUnwrapped T row) {
     }
 
-    record BankBatch(String asset, String batch, int count, String netQuantity) {
+    /** The count and the sum are those of the withdrawals that may be paid. The list begins with the others. */
+    record BankBatch(String asset, String batch, int count, String netQuantity, List<ShownTransfer> withdrawals) {
+    }
+
+    record OpenPayout(@JsonUnwrapped WalletResponses.Payout payout, @JsonUnwrapped Verdict verdict) {
     }
 
     record Credit(UUID id, String asset, String quantity, long timestamp) {
@@ -185,8 +217,7 @@ public final class BackOfficeResource {
 
     record Payments(
         List<Owned<WalletResponses.Deposit>> openDeposits, List<Owned<Credit>> credits,
-        List<Owned<WalletResponses.Payout>> openPayouts,
-        List<Owned<WalletResponses.Payout>> endedPayouts) {
+        List<Owned<OpenPayout>> openPayouts, List<Owned<WalletResponses.Payout>> endedPayouts) {
     }
 
     /** The liabilities are those at the end of the day, and at its start. */

@@ -1,5 +1,6 @@
 package io.bourse.gateway.api.admin;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Result;
@@ -11,6 +12,7 @@ import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.custody.Payments;
+import io.bourse.gateway.business.custody.Verdict;
 import io.bourse.gateway.business.custody.Withdrawal;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
@@ -29,10 +31,12 @@ import io.bourse.persistence.query.TransferHistory.TransferRow;
 import io.bourse.schema.WithdrawalOutcome;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 
 import static io.bourse.gateway.transport.http.Responder.many;
 import static io.bourse.gateway.transport.http.Responder.one;
@@ -75,10 +79,12 @@ public final class CustodyResource {
             Route.post("/api/v1/admin/users/{id}/fees", OPERATE, one(Paid.class, call -> pay(call, true)),
                 Field.text("asset"), Field.decimal("quantity"), Field.id("reference")).failing("Failed to Transfer Fees"),
             Route.get("/api/v1/admin/withdrawals", CUSTODY,
-                many(Withdrawal.class, call -> pending(catalogue, history, readYourWrites, call, false)),
+                many(Pending.class, call -> pending(catalogue, registry, history, readYourWrites, call, false)),
                 Field.id("after"), Field.integer("limit")),
             Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, one(NetworkResource.Finished.class, this::finish),
                 Field.text("outcome"), Field.text("transaction_id"), Field.text("reason")),
+            Route.post("/api/v1/admin/withdrawals/{id}/payment", OPERATE, one(NetworkResource.Finished.class, this::record),
+                Field.text("transaction_id")),
             Route.get(PAUSE, INSPECT, one(Pause.class, this::pause)),
             Route.delete(PAUSE, OPERATE, one(Pause.class, this::resume)));
     }
@@ -126,15 +132,31 @@ public final class CustodyResource {
     }
 
     /** Lists pending withdrawals: those that are held for approval, by a block or by a pause, or those that may be paid. */
-    static List<Withdrawal> pending(
-        final Catalogue catalogue, final History history, final ReadYourWrites readYourWrites, final HttpCall call,
-        final boolean isHeld) {
+    static List<Pending> pending(
+        final Catalogue catalogue, final Registry registry, final History history, final ReadYourWrites readYourWrites,
+        final HttpCall call, final boolean isHeld) {
         final int limit = call.parameters().count("limit", WITHDRAWALS, WITHDRAWALS_MAX);
-        final long after = OrdersResource.id(call, "after", 0);
+        long after = OrdersResource.id(call, "after", 0);
         // A list from before a failover of PostgreSQL could show a withdrawal that was rejected since.
         readYourWrites.awaitAll();
-        return history.transfers().pendingWithdrawals(after, limit, isHeld).stream().map(row -> Withdrawal.of(catalogue, row))
-            .toList();
+        final List<Pending> found = new ArrayList<>();
+        List<TransferRow> rows;
+        do {
+            rows = history.transfers().pendingWithdrawals(after, limit, isHeld);
+            final LongFunction<Verdict> verdicts = Verdict.ofAll(registry, rows.stream().map(TransferRow::withdrawalId).toList());
+            // One without an address cannot be paid by mistake, and must be found to be rejected.
+            rows.stream().filter(row -> isHeld || row.target() == null || verdicts.apply(row.withdrawalId()).mayPay())
+                .limit(limit - found.size())
+                .forEach(row -> found.add(new Pending(Withdrawal.of(catalogue, row), verdicts.apply(row.withdrawalId()))));
+            after = rows.isEmpty() ? after : rows.getLast().withdrawalId();
+        } while (rows.size() == limit && found.size() < limit);
+        return found;
+    }
+
+    private NetworkResource.Finished record(final HttpCall call) {
+        final long id = NetworkResource.withdrawalId(call);
+        payments.record(call, new Command.RecordPayment(id, call.parameters().required("transaction_id")));
+        return new NetworkResource.Finished("Settled Withdrawal", Long.toString(id));
     }
 
     private NetworkResource.Finished finish(final HttpCall call) {
@@ -162,6 +184,9 @@ public final class CustodyResource {
     }
 
     record Paid(String status, String userId, String asset, String quantity, String reference, @OrMissing Long creditedBefore) {
+    }
+
+    record Pending(@JsonUnwrapped Withdrawal withdrawal, @JsonUnwrapped Verdict verdict) {
     }
 
     record Pause(String status, @OrNull Long pausedSince) {

@@ -12,6 +12,7 @@ import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.SecurityResource;
 import io.bourse.gateway.api.rest.StatusResource;
 import io.bourse.gateway.api.rest.UserLookup;
+import io.bourse.gateway.business.custody.Verdict;
 import io.bourse.gateway.business.custody.Withdrawal;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 import static io.bourse.gateway.transport.identity.Access.INSPECT;
@@ -143,9 +145,10 @@ public final class OverviewResource {
         final Map<UUID, String> names = overview.usernames(rows.stream().map(row -> row.userId()).toList());
         final Map<Long, List<String>> approvers = overview.approvers(rows.stream().map(row -> row.withdrawalId()).toList());
         final Map<Long, Person> people = overview.people(rows.stream().map(TransferRow::accountId).toList());
+        final LongFunction<Verdict> verdicts = Verdict.ofAll(registry, rows.stream().map(TransferRow::withdrawalId).toList());
         return rows.stream().map(row -> new Waiting(Withdrawal.of(catalogue, row), names.get(row.userId()),
             people.containsKey(row.accountId()) && people.get(row.accountId()).blocked(),
-            approvers.getOrDefault(row.withdrawalId(), List.of()))).toList();
+            approvers.getOrDefault(row.withdrawalId(), List.of()), verdicts.apply(row.withdrawalId()))).toList();
     }
 
     private HttpResponse operators(final HttpCall call) {
@@ -164,7 +167,9 @@ public final class OverviewResource {
             user.userId(), user.username(), user.accountId(), user.blocked() || user.tradingBlocked(), user.tradingBlocked());
     }
 
-    record Waiting(@JsonUnwrapped Withdrawal withdrawal, String username, boolean blocked, List<String> approvedBy) {
+    record Waiting(
+        @JsonUnwrapped Withdrawal withdrawal, String username, boolean blocked, List<String> approvedBy,
+        @JsonUnwrapped Verdict verdict) {
     }
 
     record LogIn(@JsonUnwrapped Trader trader, @JsonUnwrapped SecurityResource.Session session) {

@@ -1,14 +1,17 @@
 package io.bourse.gateway.api.admin;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Hold;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.gateway.api.rest.Done;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.StrictControls;
+import io.bourse.gateway.business.custody.Verdict;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.trading.catalogue.Catalogue;
+import io.bourse.gateway.trading.orders.IdempotencyIds;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
@@ -95,7 +98,22 @@ public final class ProposalResource {
             .filter(payee -> registry.get(Row.Deposit.class, Index.DEPOSIT.path(payee.idempotencyId())).isEmpty())
             .flatMap(payee -> registry.list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(payee.idempotencyId()))
                 .stream().map(it -> proposal(it.idempotencyId(), payee.isOfFees() ? Kind.FEES : Kind.DEPOSIT,
-                    request(payee, it.amount()), it.userId(), it.approved(), null)));
+                    request(payee, it.amount()), it.userId(), it.approved(), null).heldBy(hold(payee))));
+    }
+
+    /** The reason why the members would not credit a booking to its customer, or null. */
+    private String hold(final Row.Payee payee) {
+        if (payee.isOfFees() || Row.Booking.pathOf(payee.asset(), IdempotencyIds.plain(payee.reference())).isEmpty()) {
+            return null;
+        }
+        return registry.standing(payee.toUserId()).flatMap(it -> Hold.ofCredit(it.isFrozen(), it.level())).map(Hold::name)
+            .orElse(null);
+    }
+
+    /** The reason why the members would not accept an approval, or null. */
+    private String hold(final Row.Target target) {
+        final Verdict verdict = Verdict.of(registry, target.withdrawalId());
+        return verdict.mayApprove() ? null : verdict.holdReason();
     }
 
     private String request(final Row.Payee payee, final long amount) {
@@ -127,7 +145,8 @@ public final class ProposalResource {
             .flatMap(it -> registry.get(Row.Target.class, Index.TARGET.path(it.idempotencyId())).stream()
                 .filter(target -> target.status() == Row.Target.State.PENDING && target.needsApproval())
                 .map(target -> proposal(it.idempotencyId(), Kind.WITHDRAWAL,
-                    "POST /api/v1/admin/approvals/" + target.withdrawalId(), it.userId(), it.approved(), null)));
+                    "POST /api/v1/admin/approvals/" + target.withdrawalId(), it.userId(), it.approved(), null)
+                    .heldBy(hold(target))));
     }
 
     private String quantity(final String asset, final long amount) {
@@ -137,13 +156,18 @@ public final class ProposalResource {
     private static Proposal proposal(
         final UUID id, final Kind kind, final String request, final UUID operatorId, final Instant time, final Instant due) {
         return new Proposal(id.toString(), kind.name(), request, operatorId.toString(), time.toEpochMilli(),
-            due == null ? null : due.toEpochMilli());
+            due == null ? null : due.toEpochMilli(), true, null);
     }
 
     record Controls(boolean isStrict) {
     }
 
     record Proposal(
-        String proposalId, String proposalType, String proposedRequest, String proposedBy, long timestamp, @OrNull Long due) {
+        String proposalId, String proposalType, String proposedRequest, String proposedBy, long timestamp, @OrNull Long due,
+        boolean mayApprove, @OrNull String holdReason) {
+
+        Proposal heldBy(final String reason) {
+            return new Proposal(proposalId, proposalType, proposedRequest, proposedBy, timestamp, due, reason == null, reason);
+        }
     }
 }

@@ -86,8 +86,8 @@ public final class WalletCareResource {
         return parameters.number(name, 0);
     }
 
-    private static long withdrawalId(final Parameters wait) {
-        final String id = wait.required("withdrawal_id");
+    static long withdrawalId(final Parameters entry) {
+        final String id = entry.required("withdrawal_id");
         if (!id.matches("[1-9][0-9]{0,17}")) {
             throw RequestCode.BAD_NUMBER.error("The field withdrawal_id must be the id of a withdrawal.");
         }

@@ -20,6 +20,7 @@ import io.bourse.gateway.business.custody.AddressFormat;
 import io.bourse.gateway.business.custody.AssetTerms;
 import io.bourse.gateway.business.custody.Custody;
 import io.bourse.gateway.business.custody.NetworkTerms;
+import io.bourse.gateway.business.custody.Verdict;
 import io.bourse.gateway.business.custody.WalletHealth;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
@@ -38,6 +39,7 @@ import io.bourse.gateway.transport.request.TradingCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 import static io.bourse.gateway.transport.http.Responder.many;
@@ -185,12 +187,13 @@ public final class WalletResource {
                 Index.PAYOUT_OF_NETWORK.path(network(call), OrdersResource.id(call, "after", 0)), ROWS_MAX);
         final Row.WalletInstructions asked = WalletHealth.instructions(registry, network(call));
         final boolean isRestored = registry.get(Row.Status.class, Index.STATUS.path()).orElseThrow().withdrawalsPaused() != null;
+        final LongFunction<Verdict> verdicts = Verdict.ofAll(registry, rows.stream().map(Row.Payout::withdrawalId).toList());
         return new Work(isRestored || asked.isPaused(), asked.isPaused(), Long.toString(asked.rescanId()), asked.rescanFrom(),
             asked.passedBlocks(),
             Long.toString(registry.list(Row.Restore.class, Index.RESTORE.path()).stream().mapToLong(Row.Restore::skippedId).max()
                 .orElse(0)),
-            rows.stream().map(row ->
-                new Open(Payout.of(catalogue.asset(row.asset()), row), row.slot(), row.transactionIds())).toList());
+            rows.stream().map(row -> new Open(Payout.of(catalogue.asset(row.asset()), row), row.slot(), row.transactionIds(),
+                verdicts.apply(row.withdrawalId()))).toList());
     }
 
     private Done sign(final HttpCall call) {
@@ -246,7 +249,7 @@ public final class WalletResource {
         List<Open> withdrawals) {
     }
 
-    record Open(@JsonUnwrapped Payout payout, @OrNull String slot, List<String> transactionIds) {
+    record Open(@JsonUnwrapped Payout payout, @OrNull String slot, List<String> transactionIds, @JsonUnwrapped Verdict verdict) {
     }
 
     record Statement(

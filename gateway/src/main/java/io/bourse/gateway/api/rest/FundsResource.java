@@ -22,9 +22,11 @@ import io.bourse.gateway.transport.request.OrNull;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.TransferHistory.TransferEntry;
 import io.bourse.persistence.query.TransferHistory.TransferRow;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +70,7 @@ public final class FundsResource {
             Route.post("/api/v1/user/deposit", TRADE, one(Moved.class, this::deposit), asset, quantity, key)
             .failing("Failed to Deposit"),
             Route.post("/api/v1/user/withdraw", WITHDRAW, one(Withdrawn.class, this::withdraw), asset, quantity, key,
-            Field.id("address_id"))
+            Field.id("address_id"), Field.decimal("max_fee"))
                 .failing("Failed to Withdraw"),
             Route.post("/api/v1/user/transfer", WITHDRAW, one(Transferred.class, this::transfer), Field.text("to_user_id"), asset,
                 quantity, key,
@@ -92,7 +94,8 @@ public final class FundsResource {
             isDemo ? call.parameters().text("address_id") : call.parameters().required("address_id");
         final Transfer withdrawal = read("withdrawal", call, 0);
         final long address = addressId == null ? 0 : WithdrawalAddressResource.id(addressId);
-        final Result.Withdrawn result = funds.withdraw(call.principal(), withdrawal, address);
+        final Result.Withdrawn result = funds.withdraw(
+            call.principal(), withdrawal, address, AssetTerms.amount(call.parameters(), withdrawal.asset(), "max_fee"));
         final String status = result.isSettled() ? "Withdrawn" : "Requested Withdrawal";
         return new Withdrawn(response(status, call, withdrawal, result.balance()), Long.toString(result.withdrawalId()));
     }
@@ -117,13 +120,17 @@ public final class FundsResource {
         final long before = OrdersResource.id(call, "before", Long.MAX_VALUE);
         final int limit = call.parameters().count("limit", TRANSFERS, TRANSFERS_MAX);
         readYourWrites.awaitAccount(accountId);
-        return history.transfers().newest(accountId, before, limit).stream().map(entry -> {
+        final List<TransferEntry> entries = history.transfers().newest(accountId, before, limit);
+        final Map<Long, Long> fees = history.transfers()
+            .withdrawalFees(entries.stream().map(it -> it.transfer().withdrawalId()).filter(id -> id != 0).toList());
+        return entries.stream().map(entry -> {
             final TransferRow row = entry.transfer();
             final Asset asset = catalogue.requiredAsset(row.assetId());
             final String direction = row.toAccountId() == 0 ? "" : row.toAccountId() == accountId ? "_IN" : "_OUT";
             return new PastTransfer(Long.toString(entry.transferId()), entry.kind() + direction, entry.status(), asset.symbol(),
                 asset.amountText(row.amount()), row.withdrawalId() == 0 ? null : Long.toString(row.withdrawalId()),
-                TimeUnit.NANOSECONDS.toMillis(row.requestedNs()), entry.isOfMargin() ? true : null);
+                TimeUnit.NANOSECONDS.toMillis(row.requestedNs()), entry.isOfMargin() ? true : null,
+                WithdrawalCost.of(asset, row.amount(), fees.get(row.withdrawalId())));
         }).toList();
     }
 
@@ -174,7 +181,7 @@ public final class FundsResource {
 
     record PastTransfer(
         String transferId, String transferType, String transferStatus, String asset, String quantity,
-        @OrNull String withdrawalId, long timestamp, @OrMissing Boolean isOfMargin) {
+        @OrNull String withdrawalId, long timestamp, @OrMissing Boolean isOfMargin, @JsonUnwrapped WithdrawalCost cost) {
     }
 
     public record Holding(String asset, String available, String locked) {

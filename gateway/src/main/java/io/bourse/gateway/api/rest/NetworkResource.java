@@ -69,7 +69,7 @@ public final class NetworkResource {
             final String reason = row.status() == PaymentState.REJECTED ? reasons.get(row.withdrawalId()) : null;
             final boolean isCancelled = Row.Rejection.BY_OWNER.equals(reason);
             return new OwnPayout(Payout.of(asset(row.asset()), row), row.isCancellable(), isCancelled,
-                isCancelled ? null : reason);
+                isCancelled ? null : reason, asset(row.asset()).amountText(row.amount() - row.fee()));
         }).toList();
     }
 
@@ -116,6 +116,7 @@ public final class NetworkResource {
     record Address(String asset, String network, String address) {
     }
 
-    record OwnPayout(@JsonUnwrapped Payout payout, boolean isCancellable, boolean isCancelled, @OrMissing String reason) {
+    record OwnPayout(
+        @JsonUnwrapped Payout payout, boolean isCancellable, boolean isCancelled, @OrMissing String reason, String netQuantity) {
     }
 }

@@ -1,5 +1,6 @@
 package io.bourse.gateway.api.rest;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.client.Asset;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import static io.bourse.gateway.transport.http.Responder.many;
@@ -53,8 +55,8 @@ public final class StatementResource {
         return List.of(
             Route.get("/api/v1/user/ledger", READ, many(Entry.class, this::ledger), Field.text("asset"), Field.id("before"),
                 Field.integer("limit")),
-            Route.get("/api/v1/user/statement", READ, many(Line.class, this::statement), Field.integer("from_time"),
-                Field.integer("before_time")),
+            Route.get("/api/v1/user/statement", READ, many(Line.class, call -> ofPeriod(call, this::statement)),
+                Field.integer("from_time"), Field.integer("before_time")),
             Route.get("/api/v1/user/markets", READ, many(Market.class, this::markets), CatalogueResource.WITH_PERPETUALS),
             Route.get("/api/v1/futures/statement", READ, many(FuturesLine.class, this::futuresStatement),
                 Field.integer("from_time"), Field.integer("before_time")));
@@ -87,21 +89,31 @@ public final class StatementResource {
         final int limit = call.parameters().count("limit", ENTRIES, ENTRIES_MAX);
         final int assetId = symbol == null ? 0 : catalogue.asset(symbol).assetId();
         readYourWrites.awaitAccount(call.principal().accountId());
-        return history.ledger(call.principal().accountId(), assetId, before, limit).stream().map(row -> {
+        final List<History.LedgerRow> rows = history.ledger(call.principal().accountId(), assetId, before, limit);
+        final Predicate<History.LedgerRow> isPaid = row -> "WITHDRAWAL_SETTLED".equals(row.cause());
+        final Map<Long, Long> fees =
+            history.transfers().withdrawalFees(rows.stream().filter(isPaid).map(History.LedgerRow::referenceId).toList());
+        return rows.stream().map(row -> {
             final Asset asset = catalogue.requiredAsset(row.assetId());
             return new Entry(Long.toString(row.eventSequence()), asset.symbol(), row.cause(),
                 coins(asset, BigDecimal.valueOf(row.availableDelta())), coins(asset, BigDecimal.valueOf(row.lockedDelta())),
                 asset.amountText(row.available()), asset.amountText(row.locked()),
                 row.referenceId() == 0 ? null : Long.toString(row.referenceId()),
-                TimeUnit.NANOSECONDS.toMillis(row.timestampNs()));
+                TimeUnit.NANOSECONDS.toMillis(row.timestampNs()), WithdrawalCost.of(asset,
+                    -row.availableDelta() - row.lockedDelta(), isPaid.test(row) ? fees.get(row.referenceId()) : null));
         }).toList();
     }
 
-    private List<Line> statement(final HttpCall call) {
-        return ofPeriod(call, overview.reports()::statement).stream().map(row -> {
+    /** The ledger debits a withdrawal together with its fee, and a statement counts that part as a fee. */
+    private List<Line> statement(final long accountId, final long fromNs, final long toNs) {
+        // The fees are read first, so that the sums include each withdrawal that has one.
+        final Map<Integer, BigDecimal> fees = history.transfers().withdrawalFees(accountId, fromNs, toNs);
+        return overview.reports().statement(accountId, fromNs, toNs).stream().map(row -> {
             final Asset it = catalogue.requiredAsset(row.assetId());
-            return new Line(it.symbol(), coins(it, row.opening()), coins(it, row.deposits()), coins(it, row.withdrawals()),
-                coins(it, row.transfers()), coins(it, row.trades()), coins(it, row.fees()), coins(it, row.closing()));
+            final BigDecimal fee = fees.getOrDefault(row.assetId(), BigDecimal.ZERO);
+            return new Line(it.symbol(), coins(it, row.opening()), coins(it, row.deposits()),
+                coins(it, row.withdrawals().add(fee)), coins(it, row.transfers()), coins(it, row.trades()),
+                coins(it, row.fees().subtract(fee)), coins(it, row.closing()), coins(it, fee.negate()));
         }).toList();
     }
 
@@ -157,12 +169,12 @@ public final class StatementResource {
 
     record Entry(
         String ledgerId, String asset, String cause, String availableChange, String lockedChange, String available, String locked,
-        @OrNull String causeId, long timestamp) {
+        @OrNull String causeId, long timestamp, @JsonUnwrapped WithdrawalCost cost) {
     }
 
     record Line(
         String asset, String opening, String deposited, String withdrawn, String transferred, String traded, String feesPaid,
-        String closing) {
+        String closing, String withdrawalFees) {
     }
 
     record Market(String market, int makerFeePpm, int takerFeePpm, boolean hasTraded) {

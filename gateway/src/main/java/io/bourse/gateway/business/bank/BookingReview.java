@@ -3,6 +3,7 @@ package io.bourse.gateway.business.bank;
 import io.bourse.accounts.data.BankRows.Booking;
 import io.bourse.accounts.data.BankRows.Booking.Doubt;
 import io.bourse.accounts.data.BankRows.Booking.Outcome;
+import io.bourse.accounts.data.Hold;
 import io.bourse.accounts.data.Index;
 import io.bourse.client.Asset;
 import io.bourse.gateway.business.users.Registry;
@@ -57,6 +58,12 @@ public final class BookingReview {
             .or(() -> recall(booking).filter(_ -> booking.outcome() == Outcome.OPEN).map(_ -> Doubt.POSSIBLE_RECALL));
     }
 
+    /** What keeps an open payment from being credited to the customer whom it names. */
+    public Optional<Hold> hold(final Booking booking) {
+        return customer(booking).filter(_ -> booking.amount() > 0 && booking.outcome() == Outcome.OPEN)
+            .flatMap(user -> Hold.ofCredit(user.blocked(), user.level()));
+    }
+
     public State state(final Booking booking) {
         if (booking.amount() < 0) {
             return State.OUTGOING;
@@ -67,11 +74,10 @@ public final class BookingReview {
         if (doubt(booking).isPresent()) {
             return State.HELD;
         }
-        final Users.User user = customer(booking).orElse(null);
-        if (user == null) {
+        if (customer(booking).isEmpty()) {
             return State.NO_CUSTOMER;
         }
-        if (user.blocked() || !user.level().mayDeposit()) {
+        if (hold(booking).isPresent()) {
             return State.NOT_ALLOWED;
         }
         return booking.amount() < minDeposit ? State.BELOW_MINIMUM : State.READY;

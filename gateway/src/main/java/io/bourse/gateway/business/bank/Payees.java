@@ -2,11 +2,15 @@ package io.bourse.gateway.business.bank;
 
 import com.ibm.icu.text.Transliterator;
 import io.bourse.accounts.data.Iban;
+import io.bourse.accounts.data.Row;
 import org.apache.commons.validator.routines.IBANValidator;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a payment file can say about those whom it pays. One name or account that a bank refuses would stop a whole batch. */
 public final class Payees {
@@ -17,6 +21,8 @@ public final class Payees {
     /** The countries of the SEPA schemes, by the codes with which their IBANs begin. */
     private static final Set<String> SEPA = Set.of(("AD AL AT BE BG CH CY CZ DE DK EE ES FI FR GB GI GR HR HU IE IS IT LI LT " +
         "LU LV MC MD ME MK MT NL NO PL PT RO RS SE SI SK SM VA").split(" "));
+    /** Those of them outside the European Economic Area. */
+    private static final Set<String> OUTSIDE_EEA = Set.of("AD AL CH GB GI MC MD ME MK RS SM VA".split(" "));
 
     private Payees() {
     }
@@ -31,19 +37,34 @@ public final class Payees {
         return "EUR".equals(asset);
     }
 
-    /** Why an account cannot be paid in an asset, as the end of a sentence that begins with "It has". */
-    public static Optional<String> problem(final String asset, final String number) {
+    /** Why the number of an account cannot be paid in an asset. */
+    public static Optional<PaymentFile.Fault> problem(final String asset, final String number) {
         final String iban = Iban.plain(number);
         if (!IBANValidator.getInstance().isValid(iban)) {
-            return Optional.of("no IBAN");
+            return Optional.of(PaymentFile.Fault.NO_IBAN);
         }
         final boolean isOutside = isSepa(asset) && !SEPA.contains(iban.substring(0, 2));
-        return isOutside ? Optional.of("an IBAN outside the SEPA area") : Optional.empty();
+        return isOutside ? Optional.of(PaymentFile.Fault.OUTSIDE_SEPA) : Optional.empty();
     }
 
-    /** Whether a text, which may be null, has a letter or digit that a bank can read. */
+    /** Whether a SEPA payment from or to this IBAN must have the address of its payer. */
+    static boolean isOutsideEea(final String iban) {
+        return OUTSIDE_EEA.contains(Iban.plain(iban).substring(0, 2));
+    }
+
+    /** Whether an account is one of these, however it is spelt. */
+    public static boolean isAmong(final List<Row.BankTerms> accounts, final String number) {
+        return accounts.stream().anyMatch(it -> Iban.plain(it.accountNumber()).equals(Iban.plain(number)));
+    }
+
+    /** Whether a text, which may be null, has a letter that a bank can read. */
     public static boolean isName(final String holder) {
-        return holder != null && name(holder).chars().anyMatch(Character::isLetterOrDigit);
+        return holder != null && name(holder).chars().anyMatch(Character::isLetter);
+    }
+
+    /** A part of a postal address in basic Latin characters. It keeps inner slashes, as in 12/3. */
+    static String addressPart(final String text) {
+        return Stream.of(text.split("/")).map(Payees::name).filter(part -> !part.isEmpty()).collect(Collectors.joining("/"));
     }
 
     /** A name in basic Latin characters. It has no slashes, for whose places SEPA has further rules. */

@@ -12,9 +12,7 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Currency;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Predicate;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -25,6 +23,7 @@ public final class PaymentFile {
     private static final String BIC = "[A-Z]{6}[A-Z2-9][A-NP-Z0-9]([A-Z0-9]{3})?";
 
     private final Row.BankTerms payer;
+    private final Row.PostalAddress address;
     private final List<Payment> payments;
     private final Currency currency;
     private final BigDecimal sum;
@@ -51,6 +50,28 @@ public final class PaymentFile {
         }
     }
 
+    /** Why a bank would refuse a payment. The names are part of the API. */
+    public enum Fault {
+        NO_HOLDER("it has no account holder"),
+        NO_IBAN("it has no IBAN"),
+        OUTSIDE_SEPA("it has an IBAN outside the SEPA area"),
+        OWN_ACCOUNT("it goes to an account of the exchange"),
+        TOO_MANY_DECIMALS("it has more decimals than the currency, which a transfer_step prevents"),
+        NO_PAYER_ADDRESS("a SEPA payment outside the EEA needs the payer's address: enter the street, town and country of " +
+            "the exchange's bank account");
+
+        private final String text;
+
+        Fault(final String text) {
+            this.text = text;
+        }
+
+        /** A clause that can follow "because". */
+        public String text() {
+            return text;
+        }
+    }
+
     /** @param holder null if the customer has given none */
     public record Payment(String withdrawalId, String holder, String accountNumber, BigDecimal amount) {
     }
@@ -59,23 +80,16 @@ public final class PaymentFile {
         void write() throws XMLStreamException;
     }
 
-    /** Refuses the whole batch if one payment does not fit, because one that was left out would be settled with the others. */
-    public PaymentFile(final Row.BankTerms payer, final String batch, final List<Payment> payments) {
-        this.payer = payer;
+    /** @param payments those in which the payer finds no fault */
+    public PaymentFile(final Payer account, final String batch, final List<Payment> payments) {
         this.payments = payments;
-        currency = Currency.getAvailableCurrencies().stream()
-            .filter(it -> it.getCurrencyCode().equals(payer.asset()) && it.getDefaultFractionDigits() >= 0).findFirst()
+        payer = account.terms();
+        address = account.address();
+        currency = account.currency()
             .orElseThrow(() -> AccountCode.NOT_EXPORTABLE.error(payer.asset() + " is no currency of ISO 4217: use CSV."));
         require(!payments.isEmpty(), "This batch has no withdrawal to pay.");
         require(Iban.isValid(payer.accountNumber()), "The paying account has no IBAN: use CSV.");
-        require(Payees.isName(payer.accountHolder()), "The paying account has no holder.");
-        requireEach(it -> Payees.isName(it.holder()), "no account holder");
-        for (final Payment payment : payments) {
-            Payees.problem(payer.asset(), payment.accountNumber()).ifPresent(problem ->
-                requireEach(it -> !Payees.problem(payer.asset(), it.accountNumber()).equals(Optional.of(problem)), problem));
-        }
-        requireEach(it -> it.amount().stripTrailingZeros().scale() <= currency.getDefaultFractionDigits(),
-            "more decimals than the currency, which a transfer_step prevents");
+        require(Payees.isName(payer.accountHolder()), "The paying account has no holder: enter one.");
         sum = payments.stream().map(Payment::amount).reduce(BigDecimal.ZERO, BigDecimal::add)
             .setScale(currency.getDefaultFractionDigits());
         require(sum.precision() <= AMOUNT_DIGITS_MAX, "The sum has too many digits for pain.001: use CSV.");
@@ -123,7 +137,12 @@ public final class PaymentFile {
             leaf(out, "PmtTpInf/SvcLvl/Cd", "SEPA");
         }
         leaf(out, version.datePath, executionDate.toString());
-        leaf(out, "Dbtr/Nm", Payees.name(payer.accountHolder()));
+        element(out, "Dbtr", () -> {
+            leaf(out, "Nm", Payees.name(payer.accountHolder()));
+            if (address != null) {
+                element(out, "PstlAdr", () -> writeAddress(out));
+            }
+        });
         leaf(out, "DbtrAcct/Id/IBAN", Iban.plain(payer.accountNumber()));
         if (bankCode.matches(BIC)) {
             leaf(out, "DbtrAgt/FinInstnId/" + version.bicPath, bankCode);
@@ -133,6 +152,20 @@ public final class PaymentFile {
         leaf(out, "ChrgBr", isSepa ? "SLEV" : "SHAR");
         for (final Payment payment : payments) {
             element(out, "CdtTrfTxInf", () -> writePayment(out, payment));
+        }
+    }
+
+    private void writeAddress(final XMLStreamWriter out) throws XMLStreamException {
+        writePart(out, "StrtNm", address.street());
+        writePart(out, "BldgNb", address.buildingNumber());
+        writePart(out, "PstCd", address.postCode());
+        writePart(out, "TwnNm", address.town());
+        writePart(out, "Ctry", address.country());
+    }
+
+    private static void writePart(final XMLStreamWriter out, final String name, final String text) throws XMLStreamException {
+        if (!text.isEmpty()) {
+            leaf(out, name, Payees.addressPart(text));
         }
     }
 
@@ -167,12 +200,6 @@ public final class PaymentFile {
             out.writeEndElement();
         }
         out.writeCharacters("\n");
-    }
-
-    private void requireEach(final Predicate<Payment> fits, final String fault) {
-        final List<String> ids = payments.stream().filter(fits.negate()).map(Payment::withdrawalId).toList();
-        require(ids.isEmpty(),
-            "These withdrawals have " + fault + ": " + String.join(", ", ids) + ". Reject them, and save the batch again.");
     }
 
     private static void require(final boolean condition, final String otherwise) {

@@ -39,6 +39,11 @@ public final class Consents {
         }
     }
 
+    /** It passes a block, so it needs consent also without strict controls. */
+    public void recordPayment(final UserRequest call, final Command.RecordPayment payment) {
+        controls.agree(call, SECOND_OPERATOR_OR_DELAY, payment);
+    }
+
     /** A halt must be possible at once. A delisting settles positions, and an auction trades without a band or liquidations. */
     public void changeState(final UserRequest call, final Instrument instrument, final InstrumentState state) {
         if (instrument.isPerpetual() && state == InstrumentState.DELISTED) {

@@ -66,7 +66,7 @@ public final class StrictControls {
     private static boolean opensWayOut(final Command.Controlled command) {
         return switch (command) {
             case final Command.SetLimit it -> it.approvalAbove() != null || it.depositApprovalAbove() != null;
-            case final Command.SetControls _, final Command.SetBankTerms _ -> true;
+            case final Command.SetControls _, final Command.SetBankTerms _, final Command.SetBank _ -> true;
             default -> false;
         };
     }

@@ -3,37 +3,28 @@ package io.bourse.gateway.business.custody;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Iban;
 import io.bourse.accounts.data.Index;
-import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.business.bank.BankAccount;
 import io.bourse.gateway.business.bank.Payees;
-import io.bourse.gateway.business.bank.PaymentFile;
+import io.bourse.gateway.business.bank.Payer;
 import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.transport.identity.UserRequest;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Parameters;
-import io.bourse.gateway.transport.request.Refusals;
 import io.bourse.gateway.transport.request.TradingCode;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
-/** The rules for the bank account of an asset, and for the batches in which its withdrawals go to the bank. */
+/** The rules for the bank account of an asset. */
 public final class Banks {
     private final ClusterRequests cluster;
     private final Registry registry;
     private final StrictControls controls;
-
-    /** Why a withdrawal of a batch needs attention. */
-    public enum Warning { REJECTION_WAITS, NO_HOLDER }
-
-    /** A withdrawal of a batch. Its warning may be null. */
-    public record Exported(PaymentFile.Payment payment, Warning warning) {
-    }
 
     public Banks(final ClusterRequests cluster, final Registry registry, final StrictControls controls) {
         this.cluster = cluster;
@@ -50,7 +41,11 @@ public final class Banks {
         return BankAccount.terms(registry, asset);
     }
 
-    /** Replaces the terms of an asset with those of a request. */
+    public Optional<Row.PostalAddress> address(final String asset) {
+        return registry.get(Row.PostalAddress.class, Index.POSTAL_ADDRESS.path(asset));
+    }
+
+    /** Replaces the terms of an asset with those of a request. Without a postal address, the present one stays. */
     public Row.BankTerms set(final UserRequest call, final Asset asset) {
         if (NetworkTerms.read(registry).all().stream().anyMatch(each -> each.asset().equals(asset.symbol()))) {
             throw TradingCode.INVALID_STATE.error("A wallet moves " + asset.symbol() + ", so it cannot have a bank.");
@@ -59,6 +54,12 @@ public final class Banks {
         final String number = given.required("account_number");
         if (Iban.hasForm(number) && !Iban.isValid(number)) {
             throw AccountCode.BAD_ADDRESS.error("This IBAN has a typing error.");
+        }
+        if (number.codePoints().noneMatch(Character::isLetterOrDigit)) {
+            throw AccountCode.BAD_ADDRESS.error("The account_number must have letters or digits.");
+        }
+        if (!Payees.isName(given.required("account_holder"))) {
+            throw AccountCode.BAD_NAME.error("The account_holder must have letters that a bank can read.");
         }
         final AssetTerms limits = new AssetTerms(cluster, registry, asset);
         final long step = limits.limit().step();
@@ -75,36 +76,10 @@ public final class Banks {
             amount(given, asset, "min_deposit", 0), least, fee);
         registry.get(Row.BankTerms.class, Index.BANK_TERMS.path(asset.symbol()))
             .ifPresent(was -> call.was("account_number", was.accountNumber()));
-        controls.execute(call, new Command.SetBankTerms(asset.assetId(), terms));
+        final Command.SetBankTerms command = new Command.SetBankTerms(asset.assetId(), terms);
+        Payer.addressIn(given, asset).ifPresentOrElse(
+            address -> controls.execute(call, new Command.SetBank(command, address)), () -> controls.execute(call, command));
         return terms;
-    }
-
-    /** Moves the withdrawals that wait into a batch. */
-    public void export(final UserRequest call, final Asset asset, final String batch) {
-        Refusals.explain(Refusal.NOT_DUE,
-            () -> TradingCode.INVALID_STATE.error("Withdrawals are paused after a restore. Compare them with the bank."),
-            () -> controls.execute(call, new Command.ExportPayouts(asset.assetId(), batch)));
-    }
-
-    /** The open withdrawals of a batch. */
-    public List<Exported> batch(final Asset asset, final String batch) {
-        // A rejection that is approved between the two queries must not leave its withdrawal in the list without the mark.
-        final List<Row.Proposal> proposals = registry.list(Row.Proposal.class, Index.PROPOSAL.path());
-        return registry.list(Row.Payout.class, Index.BANK_PAYOUT.path(asset.symbol(), batch)).stream()
-            .map(it -> new Exported(new PaymentFile.Payment(Long.toString(it.withdrawalId()), it.memo(), it.address(),
-                new BigDecimal(asset.amountText(it.amount() - it.fee()))), warning(it, proposals))).toList();
-    }
-
-    /** The payments of a batch, without those whose rejection waits for its approval. */
-    public List<PaymentFile.Payment> payable(final Asset asset, final String batch) {
-        return batch(asset, batch).stream().filter(it -> it.warning != Warning.REJECTION_WAITS).map(Exported::payment).toList();
-    }
-
-    private static Warning warning(final Row.Payout payout, final List<Row.Proposal> proposals) {
-        if (proposals.stream().anyMatch(it -> it.rejects(payout.withdrawalId()))) {
-            return Warning.REJECTION_WAITS;
-        }
-        return Payees.isName(payout.memo()) ? null : Warning.NO_HOLDER;
     }
 
     private static long amount(final Parameters given, final Asset asset, final String name, final long otherwise) {

@@ -86,12 +86,12 @@ public final class Custody {
                     "The quantity would exceed the user's limit of " + terms.coins(perDay) + " in 24 hours.");
             }
             if (refused.refusal() == Refusal.OFF_NETWORK_TERMS) {
-                final Row.Network network = networkOf((Command.Withdraw) command, asset, refused);
+                final Row.Network network = networkOf(command, asset, refused);
                 throw TradingCode.INVALID_AMOUNT.error("On " + network.network() + " the quantity must be at least " +
                     terms.coins(network.minWithdrawal()) + ", and a multiple of " + terms.coins(network.step()) + ".");
             }
             if (refused.refusal() == Refusal.ABOVE_NETWORK_MAX) {
-                final Row.Network network = networkOf((Command.Withdraw) command, asset, refused);
+                final Row.Network network = networkOf(command, asset, refused);
                 final long max = NetworkTerms.readWithdrawalMax(registry, network).orElseThrow(() -> refused);
                 throw TradingCode.INVALID_AMOUNT.error(max == 0
                     ? asset.symbol() + " is no longer listed on " + network.network() + "."
@@ -103,7 +103,9 @@ public final class Custody {
         }
     }
 
-    private Row.Network networkOf(final Command.Withdraw withdrawal, final Asset asset, final RefusedException refused) {
+    private Row.Network networkOf(final Command command, final Asset asset, final RefusedException refused) {
+        final Command.Withdraw withdrawal =
+            command instanceof final Command.WithdrawAtFee it ? it.withdrawal() : (Command.Withdraw) command;
         final byte[] address = Index.ADDRESS.path(withdrawal.userId(), withdrawal.addressId());
         return network(asset, registry.get(Row.Address.class, address).orElseThrow(() -> refused).network());
     }

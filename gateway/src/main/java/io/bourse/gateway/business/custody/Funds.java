@@ -57,13 +57,18 @@ public final class Funds {
         });
     }
 
-    /** @param addressId 0 for none, which only a demo allows */
-    public Result.Withdrawn withdraw(final Principal caller, final Transfer withdrawal, final long addressId) {
+    /**
+     * @param addressId 0 for none, which only a demo allows
+     * @param feeMax    null if the customer accepts any fee
+     */
+    public Result.Withdrawn withdraw(
+        final Principal caller, final Transfer withdrawal, final long addressId, final Long feeMax) {
         // On a demo instance an address chooses the way of real money, through the play wallet.
         final boolean settleAtOnce = isAutoSettle && !(isDemo && addressId != 0);
         final Command.Withdraw command = new Command.Withdraw(withdrawal.id(), caller.user().userId(),
             withdrawal.asset().assetId(), withdrawal.amount(), addressId, settleAtOnce);
-        return transfers.once(withdrawal, command, () -> custody.debit(caller, withdrawal.asset(), command));
+        return transfers.once(withdrawal, command, () ->
+            custody.debit(caller, withdrawal.asset(), feeMax == null ? command : new Command.WithdrawAtFee(command, feeMax)));
     }
 
     public Result.Balance transfer(final Principal caller, final Transfer transfer, final UUID toUserId) {

@@ -1,22 +1,27 @@
 package io.bourse.gateway.business.custody;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Hold;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message.Clearance;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Result;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.transport.identity.UserRequest;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Refusals;
+import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
 import io.bourse.persistence.query.TransferHistory.TransferRow;
+import io.bourse.schema.ResultCode;
 
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +51,8 @@ public final class Payments {
     public Optional<TransferRow> credit(final UserRequest call, final Asset asset, final Users.User user, final Command.Pay pay) {
         final Optional<TransferRow> earlier = pay.isOfFees() ? Optional.empty() : earlier(pay, asset, user);
         if (earlier.isEmpty()) {
-            send(call, asset, pay);
+            Refusals.explain(Refusal.FROZEN, () -> AccountCode.ACCOUNT_BLOCKED.error(
+                "The user is blocked: lift the block, or send the payment back."), () -> send(call, asset, pay));
         }
         return earlier;
     }
@@ -56,6 +62,19 @@ public final class Payments {
         final UserRequest call, final C command) {
         return StrictControls.isService(call.principal(), Users.Scope.CUSTODY)
             ? registry.execute(command) : controls.execute(call, command).of(command);
+    }
+
+    /** Settles a withdrawal with the consent of a second operator. What could not be executed does not become a proposal. */
+    public void record(final UserRequest call, final Command.RecordPayment payment) {
+        final Clearance clearance = registry.clearances(List.of(payment.withdrawalId())).get(payment.withdrawalId());
+        if (clearance == null) {
+            throw RequestErrors.of(ResultCode.UNKNOWN_WITHDRAWAL);
+        }
+        if (!clearance.mayRecord()) {
+            throw TradingCode.INVALID_STATE.error("The payment cannot be recorded, because " + clearance.holds().stream()
+                .filter(hold -> hold != Hold.FROZEN).findFirst().map(Hold::text).orElse("its wallet settles it") + ".");
+        }
+        new Consents(controls).recordPayment(call, payment);
     }
 
     /** The deposit that this one repeats. If its reference has credited something else, the error says what. */
@@ -71,7 +90,7 @@ public final class Payments {
     }
 
     /** The request counts as an approval of a large deposit, and fails while it is the only one. */
-    private void send(final UserRequest call, final Asset asset, final Command.Pay pay) {
+    private Result.Approval send(final UserRequest call, final Asset asset, final Command.Pay pay) {
         final AssetTerms terms = new AssetTerms(cluster, registry, asset);
         final byte[] spelling = Index.SPELLING.path(Command.Pay.kind(pay.isOfFees()), asset.symbol(), pay.plain());
         final Result.Approval approval = Refusals.explain(Refusal.OTHER_SPELLING, () -> TradingCode.IDEMPOTENCY_MISMATCH.error(
@@ -91,5 +110,6 @@ public final class Payments {
         if (!operators.isEmpty()) {
             call.wasApprovedBy(operators);
         }
+        return approval;
     }
 }

@@ -43,12 +43,15 @@ public final class WithdrawalAddresses {
         }
         if (needsIban) {
             Payees.problem(asset.symbol(), given).ifPresent(problem -> {
-                throw AccountCode.BAD_ADDRESS.error("This account cannot be paid, because it has " + problem + ".");
+                throw AccountCode.BAD_ADDRESS.error("This account cannot be paid, because " + problem.text() + ".");
             });
         }
         final String address = needsIban ? Iban.plain(given) : AddressFormat.withoutBlanksOfIban(given);
         if (!address.matches("[!-~]{1,128}")) {
             throw AccountCode.BAD_ADDRESS.error("An address must have 1 to 128 ASCII characters without spaces.");
+        }
+        if (networkName == null && Payees.isAmong(registry.list(Row.BankTerms.class, Index.BANK_TERMS.path()), address)) {
+            throw AccountCode.BAD_ADDRESS.error("This is an account of the exchange: enter your own.");
         }
         if (!name.matches(Field.VISIBLE_NAME)) {
             throw AccountCode.BAD_ADDRESS.error("The name of an address must have at most 64 visible characters.");
@@ -61,8 +64,8 @@ public final class WithdrawalAddresses {
             throw AccountCode.BAD_MEMO.error("Only some networks have a memo, of up to 64 ASCII characters. " +
                 "For a bank account, it is the name of the holder.");
         }
-        if (needsIban && memo != null && !Payees.isName(memo)) {
-            throw AccountCode.BAD_MEMO.error("The name of the holder must have letters that a bank can read.");
+        if ((needsIban || bank.isPresent() && memo != null) && !Payees.isName(memo)) {
+            throw AccountCode.BAD_MEMO.error("Give the name of the holder as the memo, in letters that a bank can read.");
         }
         final Command.AddAddress add = new Command.AddAddress(userId, asset.assetId(),
             network == null ? address : AddressFormat.canonical(network, address), name, addressDelay.toMillis(),

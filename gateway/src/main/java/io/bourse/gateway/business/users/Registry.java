@@ -18,9 +18,13 @@ import io.bourse.schema.ResultCode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * The rows and commands of the module {@code accounts}, through the log. Every call waits for the cluster, sees all that was
@@ -117,6 +121,19 @@ public final class Registry {
         }
     }
 
+    /** What may be done with those of the withdrawals that are pending, by their ids. */
+    public Map<Long, Message.Clearance> clearances(final List<Long> withdrawalIds) {
+        return withdrawalIds.stream().distinct().gather(Gatherers.windowFixed(Message.Review.WITHDRAWALS_MAX))
+            .flatMap(ids -> Codec.decode(answer(Codec.encode(new Message.Review(ids))), Message.Reviewed.class).clearances()
+                .stream())
+            .collect(Collectors.toMap(Message.Clearance::withdrawalId, it -> it));
+    }
+
+    /** What the account of a user may do. */
+    public Optional<Message.Standing> standing(final UUID userId) {
+        return owned(Index.USER.path(userId)).map(Page::standing);
+    }
+
     /** The row of a whole path. */
     public <R extends Row> Optional<R> get(final Class<R> type, final byte[] path) {
         return list(type, path).stream().findFirst();
@@ -170,14 +187,18 @@ public final class Registry {
             // No row has such a path.
             return new Page(true, List.of(), null, null, null);
         }
-        final AccountsReply reply = queries.apply(encoded);
-        if (reply.code() != ResultCode.OK) {
-            throw new RefusedException(reply.code(), null);
-        }
-        final Page page = Codec.decode(reply.page(), Page.class);
+        final Page page = Codec.decode(answer(encoded), Page.class);
         if (page.isOpen()) {
             isOpen = true;
         }
         return page;
+    }
+
+    private byte[] answer(final byte[] query) {
+        final AccountsReply reply = queries.apply(query);
+        if (reply.code() != ResultCode.OK) {
+            throw new RefusedException(reply.code(), null);
+        }
+        return reply.page();
     }
 }

@@ -39,8 +39,10 @@ public final class Refusals {
                 AccountCode.APPROVAL_NEEDED.error("This withdrawal needs the approval of two operators.");
             case NO_APPROVAL_NEEDED -> AccountCode.NO_APPROVAL_NEEDED.error("This withdrawal needs no further approval.");
             case NO_ADDRESS -> AccountCode.NO_ADDRESS.error("This withdrawal has no address: reject it.");
-            case FROZEN ->
-                AccountCode.ACCOUNT_BLOCKED.error("The user is blocked: lift the block, or reject the withdrawal.");
+            case FROZEN -> AccountCode.ACCOUNT_BLOCKED.error("The user is blocked: lift the block, or reject the withdrawal. " +
+                "If it was paid before the block, two operators can record that payment.");
+            case FEE_CHANGED -> AccountCode.FEE_CHANGED.error(
+                "The withdrawal fee is now higher than the max_fee. Read the new terms, and confirm them.");
             case OTHER_USER -> TradingCode.IDEMPOTENCY_MISMATCH.error(
                 "This reference was used for another user, or long ago in another spelling.");
             case NOT_ERASABLE -> AccountCode.NOT_ERASABLE.error(
