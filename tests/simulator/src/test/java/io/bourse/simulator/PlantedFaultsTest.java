@@ -91,6 +91,8 @@ final class PlantedFaultsTest {
             new Change("gateway/Drain", "clients.haveAllMoved() || clients.isCutOff()", "true")),
         MOVE_INTERRUPTS_THE_JAVA_CLIENT(PROTOCOLS, "client binary-. cannot send requests during a drain",
             new Change("gateway/api/binary/BinarySession", "responses.moveRequest(leave.remainingMs(), leave.moveMs());", "")),
+        BLOCKED_CUSTOMER_IS_PAID(WALLET, "of a blocked customer was",
+            new Change("accounts/Settlements", "clearances.require(Clearances.Act.SETTLE, List.of(it.withdrawalId()));", "")),
         ADDRESS_TEXTS_ARE_COMPARED(WALLET, "paid twice, or paid and refunded",
             new Change("wallet/Settlement", "(hasMovedCoins ||", "("),
             new Change("wallet/Payer", "chain.spelling(withdrawal.address());", "Optional.of(withdrawal.address());")),
