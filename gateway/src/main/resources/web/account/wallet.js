@@ -137,12 +137,16 @@ function transferType(row) {
   return /** @type {Row} */ (t.transferTypes)[row.transfer_type];
 }
 
+/** @type {(row: Row, name: string) => unknown} A rejected withdrawal has cost nothing. */
+const part = (row, name) => (row[name] && row.transfer_status !== 'REJECTED' ? coins(row[name], row.asset) : null);
+
 /** @param {Row[]} transfers @param {Row[]} payouts */
 function history(transfers, payouts) {
   const payout = (/** @type {Row} */ row) => payouts.find((each) => each.withdrawal_id === row.withdrawal_id);
   return card(t.transfers, rows({ rows: transfers, key: (row) => row.transfer_id, empty: t.noTransfers, columns: [
     [t.time, (row) => moment(row.timestamp)], [t.type, transferType],
     [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
+    [t.feeTitle, (row) => part(row, 'withdrawal_fee'), 'right'], [t.paidOut, (row) => part(row, 'net_quantity'), 'right'],
     [t.status, (row) => statusOf(row, payout(row))],
     [t.toAddress, (row) => code(payout(row)?.address)], [t.transaction, (row) => code(payout(row)?.transaction_id)],
     [t.actions, (row) => (payout(row)?.is_cancellable ? button(t.cancelWithdrawal, () => cancel(row)) : ''), 'buttons'],

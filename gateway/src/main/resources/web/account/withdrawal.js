@@ -13,7 +13,7 @@ import { t } from '../texts.js';
 import { isDemo } from '../trading.js';
 import { isImpossible } from './addresses.js';
 import { chosenAsset } from './deposit.js';
-import { address, ask, button, card, code, coins, filters, rows } from './frame.js';
+import { address, ask, button, card, code, coins, filters, reload, rows } from './frame.js';
 
 /**
  * @typedef {import('./frame.js').Row} Row
@@ -43,6 +43,9 @@ function edit(change) {
   changed();
 }
 
+/** @type {(amount: string, fee: string) => string} */
+const netOf = (amount, fee) => sumOf([amount, `-${fee}`]);
+
 /** @param {Terms} terms @param {import('./frame.js').Query} query */
 function form({ assets, asset, networks, bank, addresses, step: assetStep }, query) {
   const usable = addresses.filter((each) => each.usable <= Date.now());
@@ -53,14 +56,14 @@ function form({ assets, asset, networks, bank, addresses, step: assetStep }, que
   const scale = Math.max(...[available, least, step, fee].map(decimalsOf));
   const units = (/** @type {string} */ text) => parse(text, scale) ?? 0n;
   const amount = parse(draft.amount, scale);
-  const received = amount && amount > units(fee) ? coins(sumOf([draft.amount, `-${fee}`]), asset) : '–';
+  const received = amount && amount > units(fee) ? coins(netOf(draft.amount, fee), asset) : '–';
   const problem = () => (!draft.amount ? t.problems.missing : amount === null || amount % units(step) ? t.problems.offGrid(number(step))
     : amount > units(available) ? t.notAvailable : amount < units(least) || amount <= units(fee) ? t.belowMinimum : '');
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
     edit({ problem: problem() });
     if (!draft.problem) {
-      confirm(asset, to, [[t.amount, coins(draft.amount, asset)], [t.feeTitle, coins(fee, asset)], [t.youReceive, received]]);
+      confirm(asset, to, fee);
     }
   };
   return card(t.withdraw, [
@@ -75,18 +78,43 @@ function form({ assets, asset, networks, bank, addresses, step: assetStep }, que
       <p class="problem" role="alert">${draft.problem}</p><button type="submit" class="main">${t.review}</button></form>`]);
 }
 
-/** @param {string} asset @param {Row | undefined} to @param {[string, unknown][]} amounts */
-function confirm(asset, to, amounts) {
+/**
+ * Shows the terms that the exchange has now, in the form and, if the amount still fits them, in a new review.
+ * @param {string} asset @param {Row | undefined} to
+ */
+async function confirmAgain(asset, to) {
+  const { networks, bank } = await chosenAsset({ asset });
+  const { withdrawal_fee: fee = '0', min_withdrawal: least = '0' } = networks.find((each) => each.network === to?.network) ?? bank ?? {};
+  const notice = t.feeRaised(exact(fee, asset), asset);
+  reload();
+  if (netOf(draft.amount, least).startsWith('-')) {
+    edit({ problem: `${notice} ${t.belowMinimum}` });
+  } else {
+    confirm(asset, to, fee, [notice]);
+  }
+}
+
+/** @param {string} asset @param {Row | undefined} to @param {string} fee @param {string[]} notices */
+function confirm(asset, to, fee, notices = []) {
   const { amount } = draft;
   const action = async () => {
-    await send({ kind: 'payment', subject: 'withdrawal', label: `${t.transferTypes.WITHDRAWAL}, ${coins(amount, asset)}`, path: 'user/withdraw',
-      body: { asset, quantity: amount, address_id: to?.address_id } });
+    try {
+      await send({ kind: 'payment', subject: 'withdrawal', label: `${t.transferTypes.WITHDRAWAL}, ${coins(amount, asset)}`, path: 'user/withdraw',
+        body: { asset, quantity: amount, address_id: to?.address_id }, seen: { max_fee: fee } });
+    } catch (error) {
+      if (/** @type {Row} */ (error).code !== 'FEE_CHANGED') {
+        throw error;
+      }
+      await confirmAgain(asset, to).catch(() => Promise.reject(error));
+      return;
+    }
     edit({ amount: '' });
     notify(t.withdrawn(exact(amount, asset), asset));
     location.hash = address('wallet');
   };
-  const lines = [...amounts, [t.network, to?.network], [t.toAddress, code(to?.address)], [to?.network ? t.memo : t.accountHolder, to?.memo]].filter(([, value]) => value);
-  changed({ dialog: { name: 'review', lines, warnings: to ? [to.network ? t.isFinal : t.unchecked] : [], action } });
+  const lines = [[t.amount, coins(amount, asset)], [t.feeTitle, coins(fee, asset)], [t.youReceive, coins(netOf(amount, fee), asset)], [t.network, to?.network],
+    [t.toAddress, code(to?.address)], [to?.network ? t.memo : t.accountHolder, to?.memo]].filter(([, value]) => value);
+  changed({ dialog: { name: 'review', lines, warnings: [...notices, ...to ? [to.network ? t.isFinal : t.unchecked] : []], action } });
 }
 
 /** @param {Terms} terms */

@@ -1,12 +1,17 @@
 // Bank accounts and the batches of withdrawals.
 
-import { call, newId } from '../api.js';
+import { newId } from '../api.js';
+import { exact } from '../assets.js';
+import { send } from '../attempts.js';
 import { save } from '../controls.js';
+import { nothing } from '../lib/lit-html-3.3.3/lit-html.js';
+import { sumOf } from '../numbers.js';
 import { csv } from '../orders.js';
 import { decimal, optional, text } from './actions.js';
 import { drawBookings, readBookings, removal, upload } from './bookings.js';
 import { buttons } from './confirmation.js';
-import { amount, assetCell, code, get, link, panel } from './panel.js';
+import { HOLDS, recordPayment } from './holds.js';
+import { amount, assetCell, code, get, link, panel, status } from './panel.js';
 import { say } from './say.js';
 
 /** @typedef {import('./panel.js').Row} Row */
@@ -16,11 +21,13 @@ export const bankAccount = (row) => ({ label: say`Bank account`, title: `${say`B
   effect: say`Customers send their deposits to this account. Pay withdrawals only from an export, because they can be cancelled before.`,
   fields: [text('account_holder', say`Account holder`, row.account_holder), text('account_number', say`IBAN or account number`, row.account_number),
     ...[text('bank_code', say`BIC or bank code`, row.bank_code), text('instructions', say`Further instructions`, row.instructions),
+      text('street', say`Street`, row.street), text('building_number', say`Building number`, row.building_number),
+      text('post_code', say`Post code`, row.post_code), text('town', say`Town`, row.town), text('country', say`Country, such as DE`, row.country),
       decimal('min_deposit', say`Smallest deposit`, row.min_deposit, row.asset),
       decimal('min_withdrawal', say`Smallest withdrawal`, row.min_withdrawal, row.asset),
       decimal('withdrawal_fee', say`Withdrawal fee`, row.withdrawal_fee, row.asset)].map(optional)] });
 
-const isPayable = (/** @type {Row} */ row) => row.transfer_warning !== 'REJECTION_WAITS';
+const isPayable = (/** @type {Row} */ row) => row.may_pay;
 
 /** Banks expect all decimals of a currency, as in 99.50. Nothing is rounded. @param {string} quantity @param {string} asset */
 function withCents(quantity, asset) {
@@ -30,71 +37,83 @@ function withCents(quantity, asset) {
   return places ? `${whole}.${fraction.padEnd(places, '0')}` : quantity;
 }
 
+/** @type {(asset: string, batch: string) => string} */
+const pathOf = (asset, batch) => `admin/assets/${asset}/bank-batches/${batch}`;
+
+/** @type {(label: string, path: string, body: Row) => Promise<Row>} An export and a settlement of a batch can both be repeated. */
+const post = (label, path, body) => send({ kind: 'setting', subject: path, label, path, body });
+
 /**
  * The bank gets a reference with the id of each withdrawal.
- * @param {string} method @param {string} asset @param {string} batch @param {Row} values
+ * @param {string} asset @param {string} batch @param {Row} file the exchange's response
  */
-async function saveBatch(method, asset, batch, values) {
-  if (values.file_format === 'CSV' && values.execution_date) {
-    throw new Error(say`Only pain.001 has an execution date.`);
-  }
-  const path = `admin/assets/${asset}/bank-batches`;
-  /** @type {Row[]} */
-  const rows = await (method === 'POST' ? call(method, path, { body: { batch } }) : get(`${path}/${batch}`));
-  const payable = rows.filter(isPayable);
-  if (!payable.length) {
-    return rows;
-  }
-  if (values.file_format === 'CSV') {
-    save(`${asset}-${batch}.csv`, ['\uFEFF', csv([['account_holder', 'account_number', 'amount', 'currency', 'reference'],
-      ...payable.map((row) => [row.account_holder, row.account_number, withCents(row.net_quantity, asset), asset, `Withdrawal ${row.withdrawal_id}`])])]);
+function saveFile(asset, batch, { xml, withdrawals }) {
+  if (xml) {
+    save(`${asset}-${batch}.xml`, [xml]);
   } else {
-    save(`${asset}-${batch}.xml`, [(await get(`${path}/${batch}/payment-file`, values)).xml]);
+    save(`${asset}-${batch}.csv`, ['\uFEFF', csv([['account_holder', 'account_number', 'amount', 'currency', 'reference'], ...withdrawals.filter(isPayable)
+      .map((/** @type {Row} */ row) => [row.account_holder, row.account_number, withCents(row.net_quantity, asset), asset, `Withdrawal ${row.withdrawal_id}`])])]);
   }
-  return rows;
+  return withdrawals;
 }
-
-/** @param {Row[]} rows @param {string} warning */
-const idsWith = (rows, warning) => rows.filter((row) => row.transfer_warning === warning).map((row) => row.withdrawal_id).join(', ');
 
 /** @param {Row[]} rows */
-function leftOut(rows) {
-  const ids = idsWith(rows, 'REJECTION_WAITS');
-  return ids && say`These withdrawals were left out, because their rejection waits: ${ids}.`;
-}
+const idsOf = (rows) => rows.map((row) => row.withdrawal_id).join(', ');
+
+/** @type {(rows: Row[]) => string[]} A sentence for each reason. */
+const leftOut = (rows) => [...new Set(rows.map((row) => row.hold_reason))]
+  .map((reason) => say`Left out: ${idsOf(rows.filter((row) => row.hold_reason === reason))} (${HOLDS[reason]}).`);
 
 /** @param {Row[]} rows */
 function saved(rows) {
-  const unnamed = idsWith(rows, 'NO_HOLDER');
-  return [say`Withdrawals in the file: ${rows.filter(isPayable).length}.`, leftOut(rows),
+  const unnamed = idsOf(rows.filter((row) => isPayable(row) && row.transfer_warning === 'NO_HOLDER'));
+  return [say`Withdrawals in the file: ${rows.filter(isPayable).length}.`, ...leftOut(rows.filter((row) => !isPayable(row))),
     unnamed && say`These withdrawals have no account holder: ${unnamed}. Add the names to the file, or reject them and save it again.`].join(' ');
 }
 
-/** @param {string} method @param {string} asset @param {string} batch */
-const saving = (method, asset, batch) => ({ scope: 'CUSTODY', send: (/** @type {Row} */ values) => saveBatch(method, asset, batch, values), result: saved,
+/** @param {string} asset @param {string} batch @param {(path: string, values: Row) => Promise<Row>} request */
+const saving = (asset, batch, request) => ({ scope: 'CUSTODY', result: saved,
+  send: async (/** @type {Row} */ values) => saveFile(asset, batch, await request(`${pathOf(asset, batch)}/payment-file`, values)),
   fields: [{ name: 'file_format', label: say`File format`, choices: ['CSV', 'pain.001.001.09', 'pain.001.001.03'] },
     optional({ name: 'execution_date', label: say`Execution date`, type: 'date' })] });
 
 /** @param {string} asset */
 function exportAction(asset) {
   const batch = `${new Date().toISOString().slice(0, 10)}-${newId().slice(0, 8)}`;
-  return { label: say`Export withdrawals`, ...saving('POST', asset, batch),
+  const label = say`Export withdrawals`;
+  return { label, ...saving(asset, batch, (path, values) => post(label, path, values)),
     effect: say`The waiting withdrawals go into a file for your bank, and customers can no longer cancel them.` };
 }
 
-/** @type {(row: Row) => object[]} */
-const ofBatch = ({ asset, batch }) => [
-  { label: say`Save again`, ...saving('GET', asset, batch), effect: say`Give this file to your bank only if it has not got the first one.` },
-  { label: say`Settle`, title: `${say`Settle`}: ${batch}`, scope: 'CUSTODY', fields: [optional(text('transaction_id', say`Reference of the payment`))],
+/** The request names the withdrawals that the dialog has shown. @param {Row} row */
+function settleAction({ asset, batch, withdrawals }) {
+  /** @type {Row[]} */
+  const shown = withdrawals.filter((/** @type {Row} */ row) => row.may_settle);
+  const title = `${say`Settle`}: ${batch}`;
+  const money = (/** @type {string} */ quantity) => `${exact(quantity, asset)} ${asset}`;
+  return shown.length && { label: say`Settle`, title, scope: 'CUSTODY', fields: [optional(text('transaction_id', say`Reference of the payment`))],
+    lines: [[say`Amount`, money(sumOf(shown.map((row) => row.net_quantity)))],
+      ...shown.map((row) => [`${row.withdrawal_id}: ${row.account_holder ?? row.account_number}`, money(row.net_quantity)])],
     effect: say`Confirm only if the payment has been made. The money leaves the account for good.`,
-    result: (/** @type {Row[]} */ rows) => `${say`Withdrawals settled: ${rows.filter(isPayable).length}.`} ${leftOut(rows)}`,
-    async send(/** @type {Row} */ values) {
-      const rows = await get(`admin/assets/${asset}/bank-batches/${batch}`);
-      for (const row of rows.filter(isPayable)) {
-        await call('POST', `admin/withdrawals/${row.withdrawal_id}`, { body: { outcome: 'settle', ...values } });
-      }
-      return rows;
-    } }];
+    warnings: () => leftOut(withdrawals.filter((/** @type {Row} */ row) => !row.may_settle)),
+    result: () => say`Withdrawals settled: ${shown.length}.`,
+    send: (/** @type {Row} */ values) => post(title, `${pathOf(asset, batch)}/settlement`,
+      { ...values, withdrawals: shown.map((row) => ({ withdrawal_id: row.withdrawal_id })) }) };
+}
+
+/** @param {Row} row */
+const batchActions = (row) => buttons(row.count && { label: say`Save again`, ...saving(row.asset, row.batch, get),
+  effect: say`Give this file to your bank only if it has not got the first one.` }, settleAction(row));
+
+const batchName = (/** @type {Row} */ row) => row.batch ?? say`not exported yet`;
+
+/** @param {Row[]} batches */
+function heldPanel(batches) {
+  const held = batches.flatMap(({ batch, withdrawals }) => withdrawals.map((/** @type {Row} */ row) => ({ ...row, batch }))).filter((row) => !isPayable(row));
+  return !held.length ? nothing : panel(say`Held withdrawals`, held, { Id: (row) => row.withdrawal_id, Batch: batchName,
+    'Account holder': (row) => row.account_holder, Amount: amount('net_quantity', 'asset'), Reason: (row) => status(false, HOLDS[row.hold_reason]),
+    Actions: (row) => buttons(row.batch && row.may_record && recordPayment(row)) }, nothing, (row) => row.withdrawal_id);
+}
 
 /** @type {import('./panel.js').View<Row[][]>} */
 export const bank = {
@@ -109,7 +128,8 @@ export const bank = {
       Actions: (row) => buttons(upload(row.asset), exportAction(row.asset), removal(row.asset)) },
     link(say`Enter a bank account under Assets.`, 'assets', {}), (row) => row.asset),
     books.map((each) => drawBookings(each, query)),
-    panel(say`Withdrawals to pay`, batches, { Batch: (row) => row.batch ?? say`not exported yet`, Withdrawals: amount('count'),
-      Amount: amount('net_quantity', 'asset'), Actions: (row) => (row.batch ? buttons(...ofBatch(row)) : null) },
-    link(say`Payments`, 'payments', {}), (row) => `${row.asset} ${row.batch}`)],
+    panel(say`Withdrawals to pay`, batches.filter((row) => row.batch || row.count), { Batch: batchName, Withdrawals: amount('count'),
+      Amount: amount('net_quantity', 'asset'), Actions: (row) => (row.batch ? batchActions(row) : null) },
+    link(say`Payments`, 'payments', {}), (row) => `${row.asset} ${row.batch}`),
+    heldPanel(batches)],
 };

@@ -457,11 +457,29 @@ export const TEXTS = {
   'Credit all that are ready': ['Alle bereiten gutschreiben', '全部就绪项入账'],
   'File format': ['Dateiformat', '文件格式'],
   'Execution date': ['Ausführungsdatum', '执行日期'],
-  'Only pain.001 has an execution date.': ['Nur pain.001 hat ein Ausführungsdatum.', '只有 pain.001 含有执行日期。'],
   'its rejection waits for consent': ['die Ablehnung wartet auf Zustimmung', '拒绝操作正等待批准'],
   'Withdrawals settled: {0}.': ['Abgeschlossene Auszahlungen: {0}.', '已结算 {0} 笔提现。'],
-  'These withdrawals were left out, because their rejection waits: {0}.': [
-    'Diese Auszahlungen wurden ausgelassen, weil ihre Ablehnung aussteht: {0}.', '以下提现的拒绝操作正等待批准，因此已跳过：{0}。'],
+  'Left out: {0} ({1}).': ['Ausgelassen: {0} ({1}).', '已跳过：{0}（{1}）。'],
+  'Held withdrawals': ['Zurückgehaltene Auszahlungen', '暂缓的提现'],
+  Street: ['Straße', '街道'], 'Building number': ['Hausnummer', '门牌号'], 'Post code': ['Postleitzahl', '邮政编码'], Town: ['Ort', '城市'],
+  'Country, such as DE': ['Land, etwa DE', '国家代码，例如 DE'],
+  'withdrawals are paused after a restore': ['Auszahlungen sind nach einer Wiederherstellung angehalten', '恢复数据后提现已暂停'],
+  'the network is paused': ['das Netzwerk ist angehalten', '网络已暂停'],
+  'the network is closed': ['das Netzwerk ist geschlossen', '网络已关闭'],
+  'the customer’s level allows no deposit': ['die Stufe des Kunden erlaubt keine Einzahlung', '客户的认证等级不允许充值'],
+  'the account has no holder: reject it': ['das Konto hat keinen Inhaber: ablehnen', '账户没有持有人，请拒绝'],
+  'the account has no valid IBAN: reject it': ['das Konto hat keine gültige IBAN: ablehnen', '账户没有有效的 IBAN，请拒绝'],
+  'the account is outside the SEPA area: reject it': ['das Konto liegt außerhalb des SEPA-Raums: ablehnen', '账户不在 SEPA 区域内，请拒绝'],
+  'the account is the exchange’s own: reject it': ['das Konto gehört der Börse: ablehnen', '这是交易所自己的账户，请拒绝'],
+  'the amount has more decimals than the currency: reject it': [
+    'der Betrag hat mehr Nachkommastellen als die Währung: ablehnen', '金额的小数位数超过该货币的位数，请拒绝'],
+  'a payment outside the EEA needs your postal address: enter it under Assets, Bank account': [
+    'eine Zahlung außerhalb des EWR braucht Ihre Anschrift: Tragen Sie sie beim Bankkonto des Assets ein', '欧洲经济区以外的付款需要您的邮寄地址，请在资产的银行账户中填写'],
+  'Record the payment': ['Zahlung erfassen', '登记付款'],
+  'Record the payment of the withdrawal {0}': ['Die Zahlung der Auszahlung {0} erfassen', '登记提现 {0} 的付款'],
+  'Confirm only if it was paid before the customer was blocked. It is settled when a second operator agrees.': [
+    'Bestätigen Sie nur, wenn vor der Sperre des Kunden gezahlt wurde. Sie wird abgeschlossen, wenn ein zweiter Operator zustimmt.',
+    '仅当付款发生在客户被冻结之前时才确认。第二位操作员同意后即结算。'],
   'These withdrawals have no account holder: {0}. Add the names to the file, or reject them and save it again.': [
     'Diese Auszahlungen haben keinen Kontoinhaber: {0}. Ergänzen Sie die Namen in der Datei, oder lehnen Sie sie ab und speichern Sie erneut.',
     '以下提现没有账户持有人：{0}。请在文件中补上姓名，或拒绝这些提现后重新保存。'],

@@ -131,6 +131,7 @@ export const texts = {
     UNKNOWN_ADDRESS: 'Diese Adresse ist nicht mehr gespeichert.',
     UNKNOWN_WITHDRAWAL: 'Diese Auszahlung ist nicht mehr offen.',
     NO_FREE_ADDRESS: 'Die Börse hat gerade keine freie Einzahlungsadresse.',
+    FEE_CHANGED: 'Die Auszahlungsgebühr ist gestiegen. Laden Sie die Seite neu.',
     BAD_MEMO: 'Das Memo oder der Kontoinhaber ist ungültig.',
     BAD_NAME: 'Dieser Name ist nicht möglich.',
     BAD_MAIL_ADDRESS: 'Das ist keine gültige E-Mail-Adresse.',
@@ -215,6 +216,7 @@ export const texts = {
   noTransfers: 'Noch keine Ein- oder Auszahlungen.', older: 'Ältere', network: 'Netzwerk', transaction: 'Transaktion',
   confirmations: 'Nötige Bestätigungen', networkClosed: 'Dieses Netzwerk pausiert. Zahlungen warten, bis es wieder offen ist.',
   yourAddress: 'Ihre Einzahlungsadresse', copy: 'Kopieren', copied: 'Kopiert.', qrCode: 'QR-Code', minimumAmount: 'Mindestbetrag',
+  paidOut: 'Nettobetrag', feeRaised: (fee, asset) => `Die Gebühr ist auf ${fee} ${asset} gestiegen. Es wurde nichts ausgezahlt.`,
   addPlayMoney: 'Spielgeld hinzufügen', max: 'Max', youReceive: 'Die Adresse erhält', notAvailable: 'So viel ist nicht verfügbar.',
   belowMinimum: 'Das liegt unter dem Mindestbetrag.', addressFirst: 'Speichern Sie zuerst eine Adresse.',
   addressWaits: 'Eine neue Adresse ist erst nach einer Wartezeit nutzbar. Das schützt Sie, falls jemand Ihr Konto übernimmt.',
@@ -279,7 +281,7 @@ export const texts = {
   },
   statementParts: {
     opening: 'Anfangsbestand', deposited: 'Einzahlungen', withdrawn: 'Auszahlungen', transferred: 'Umbuchungen', traded: 'Handel',
-    fees_paid: 'Gebühren', closing: 'Endbestand',
+    fees_paid: 'Gebühren', closing: 'Endbestand', withdrawal_fees: 'In den Gebühren: Auszahlungen',
   },
 
   // Perpetuals

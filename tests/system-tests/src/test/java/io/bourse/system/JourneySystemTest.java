@@ -249,8 +249,8 @@ final class JourneySystemTest {
     private void readTheBooks(final Visitor customer) throws IOException {
         customer.open("statements");
         assertEquals(
-            List.of("asset,opening,deposited,withdrawn,transferred,traded,fees_paid,closing", "ETH,0,0,0,0,30,-0.03,29.97",
-            "GOLD,0,2500,-500,0,-1200,0,800"), customer.download(".pages"));
+            List.of("asset,opening,deposited,withdrawn,transferred,traded,fees_paid,closing,withdrawal_fees",
+                "ETH,0,0,0,0,30,-0.03,29.97,0", "GOLD,0,2500,-500,0,-1200,0,800,0"), customer.download(".pages"));
         customer.inspect("statements");
         exchange.command("reserves").ok();
         for (final String name : List.of("ordersTab", "ownTrades", "fees", "reserves", "security")) {

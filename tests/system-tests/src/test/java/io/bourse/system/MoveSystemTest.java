@@ -39,6 +39,7 @@ final class MoveSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String PASSWORD = "Grüße-aus-Köln1";
     private static final String IBAN = "DE89370400440532013000";
+    private static final String CUSTOMER_IBAN = "NL91ABNA0417164300";
     private static final String USERS = """
         uid;Login;E-Mail;password_digest;level;state;otp;created_at
         ID1;müller;m@example.org;;2;active;true;2021-03-04
@@ -250,7 +251,7 @@ final class MoveSystemTest {
         customer.press(".pages", customer.text("newAddress"));
         customer.send("address", "hello", "memo", "=Jörg Müller", "name", "Sparkasse Köln");
         assertThat(customer.page.locator("dialog .problem")).not().isEmpty();
-        customer.send("address", "de89 3704 0044 0532 0130 00");
+        customer.send("address", "nl91 abna 0417 1643 00");
         assertThat(customer.page.locator(".card tbody")).containsText("Sparkasse Köln");
         customer.inspect("bank-withdraw");
         for (final String amount : List.of("100", "200", "300")) {
@@ -259,7 +260,7 @@ final class MoveSystemTest {
             customer.press(".pages", customer.text("review"));
             customer.read();
             customer.press("dialog", customer.text("confirm"));
-            assertThat(customer.page.locator("tr:has-text('" + amount + " EUR')")).containsText(IBAN);
+            assertThat(customer.page.locator("tr:has-text('" + amount + " EUR')")).containsText(CUSTOMER_IBAN);
         }
         customer.press("tr:has-text('300 EUR')", customer.text("cancelWithdrawal"));
         customer.send();
@@ -283,7 +284,7 @@ final class MoveSystemTest {
         operator.press(operator.panel("Bank accounts"), operator.translated("Export withdrawals"));
         operator.send();
         final List<String> file = Files.readAllLines(operator.page.waitForDownload(operator::confirm).path());
-        assertEquals(List.of("'=Jörg Müller," + IBAN + ",99.00,EUR,Withdrawal 2"), file.subList(1, file.size()));
+        assertEquals(List.of("'=Jörg Müller," + CUSTOMER_IBAN + ",99.00,EUR,Withdrawal 2"), file.subList(1, file.size()));
         operator.press("main", operator.translated("Save again"));
         operator.page.selectOption("dialog [name=file_format]", "pain.001.001.09");
         operator.send();
@@ -296,9 +297,8 @@ final class MoveSystemTest {
 
     private void settleNothingWhileARejectionWaits(final Visitor operator) {
         exchange.operator().post("/api/v1/admin/withdrawals/2", Map.of("outcome", "reject")).refused(409);
-        operator.press("main", operator.translated("Settle"));
-        operator.send();
-        operator.confirm();
+        assertThat(operator.cells("Held withdrawals", "Reason")).hasText(operator.translated("its rejection waits for consent"));
+        assertThat(operator.cells("Withdrawals to pay", "Actions").locator("button")).hasCount(0);
         operator.press("nav", operator.translated("Payments"));
         assertThat(operator.cells("Pending withdrawals", "Status"))
             .containsText(operator.translated("its rejection waits for consent"));
