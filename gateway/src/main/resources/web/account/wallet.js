@@ -146,7 +146,7 @@ function history(transfers, payouts) {
   return card(t.transfers, rows({ rows: transfers, key: (row) => row.transfer_id, empty: t.noTransfers, columns: [
     [t.time, (row) => moment(row.timestamp)], [t.type, transferType],
     [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
-    [t.feeTitle, (row) => part(row, 'withdrawal_fee'), 'right'], [t.paidOut, (row) => part(row, 'net_quantity'), 'right'],
+    [t.feeTitle, (row) => part(row, 'withdrawal_fee'), 'right'], [t.netAmount, (row) => part(row, 'net_quantity'), 'right'],
     [t.status, (row) => statusOf(row, payout(row))],
     [t.toAddress, (row) => code(payout(row)?.address)], [t.transaction, (row) => code(payout(row)?.transaction_id)],
     [t.actions, (row) => (payout(row)?.is_cancellable ? button(t.cancelWithdrawal, () => cancel(row)) : ''), 'buttons'],

@@ -216,7 +216,7 @@ export const texts = {
   noTransfers: 'Noch keine Ein- oder Auszahlungen.', older: 'Ältere', network: 'Netzwerk', transaction: 'Transaktion',
   confirmations: 'Nötige Bestätigungen', networkClosed: 'Dieses Netzwerk pausiert. Zahlungen warten, bis es wieder offen ist.',
   yourAddress: 'Ihre Einzahlungsadresse', copy: 'Kopieren', copied: 'Kopiert.', qrCode: 'QR-Code', minimumAmount: 'Mindestbetrag',
-  paidOut: 'Nettobetrag', feeRaised: (fee, asset) => `Die Gebühr ist auf ${fee} ${asset} gestiegen. Es wurde nichts ausgezahlt.`,
+  netAmount: 'Nettobetrag', feeRaised: (fee, asset) => `Die Gebühr ist auf ${fee} ${asset} gestiegen. Es wurde nichts ausgezahlt.`,
   addPlayMoney: 'Spielgeld hinzufügen', max: 'Max', youReceive: 'Die Adresse erhält', notAvailable: 'So viel ist nicht verfügbar.',
   belowMinimum: 'Das liegt unter dem Mindestbetrag.', addressFirst: 'Speichern Sie zuerst eine Adresse.',
   addressWaits: 'Eine neue Adresse ist erst nach einer Wartezeit nutzbar. Das schützt Sie, falls jemand Ihr Konto übernimmt.',

@@ -151,7 +151,7 @@ export const texts = {
   network: 'Network', transaction: 'Transaction', confirmations: 'Confirmations needed',
   networkClosed: 'This network is paused. Payments wait until it is open again.', yourAddress: 'Your deposit address', copy: 'Copy',
   copied: 'Copied.', qrCode: 'QR code', minimumAmount: 'Minimum', addPlayMoney: 'Add play money', max: 'Max',
-  paidOut: 'Net amount', feeRaised: (fee, asset) => `The fee has risen to ${fee} ${asset}. Nothing was withdrawn.`,
+  netAmount: 'Net amount', feeRaised: (fee, asset) => `The fee has risen to ${fee} ${asset}. Nothing was withdrawn.`,
   youReceive: 'The address receives', notAvailable: 'This is more than is available.', belowMinimum: 'This is below the minimum.',
   addressFirst: 'Save an address first.',
   addressWaits: 'A new address can be used after a delay, which protects you if your account is taken over.',

@@ -199,7 +199,7 @@ export const texts = {
   beingWithdrawn: '提现中', pendingDeposits: '未入账的充值', recentDeposits: '最近充值', noDeposits: '网络上出现充值后，就会显示在这里。', transfers: '充提记录',
   noTransfers: '暂无充提记录。', older: '更早', network: '网络', transaction: '交易哈希', confirmations: '所需确认数', networkClosed: '该网络已暂停，恢复后继续处理。',
   yourAddress: '您的充值地址', copy: '复制', copied: '已复制。', qrCode: '二维码', minimumAmount: '最小金额', addPlayMoney: '添加模拟资金', max: '全部',
-  paidOut: '到账金额', feeRaised: (fee, asset) => `手续费已上调至 ${fee} ${asset}，尚未提现。`,
+  netAmount: '到账金额', feeRaised: (fee, asset) => `手续费已上调至 ${fee} ${asset}，尚未提现。`,
   youReceive: '实际到账', notAvailable: '超过可用余额。', belowMinimum: '低于最小金额。', addressFirst: '请先保存一个地址。',
   addressWaits: '为保护账户，新地址需等待一段时间后才能使用。', isFinal: '链上转账无法撤回，请核对完整地址。', unchecked: '交易所无法校验此地址，请完整核对。', savedAddresses: '已保存的地址',
   noAddresses: '请先保存地址，再提现该资产。', saveAddress: '保存地址', address: '地址', memo: '备注 (Memo)', usable: '可用', ownTrades: '成交记录', all: '全部',
