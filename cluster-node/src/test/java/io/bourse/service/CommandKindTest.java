@@ -48,7 +48,7 @@ class CommandKindTest {
         }
         // The module derivatives has the oracle of these.
         schema.keySet().removeAll(Set.of("ListPerpetual", "SetPerpetualTerms", "ObserveIndex", "PayFund", "ChangeMargin",
-            "ListPerpetualWithSafeguards", "ChangePerpetualTerms", "ControlPerpetual", "ObserveIndexWithKey"));
+            "ListPerpetualWithSafeguards", "ChangePerpetualTerms", "ControlPerpetual", "ObserveIndexWithKey", "SetExits"));
         // A NetLimit follows its fields.
         schema.merge("ResetProtection", 1, Integer::sum);
         final Map<String, Integer> known = new TreeMap<>();
