@@ -177,7 +177,9 @@ abstract class OrderRulesCases {
         refused(400, "BAD_TYPE", owner.post("/api/v1/order/list", fields(bracket, "orders", List.of(1, 2, 3))));
         refused(400, "MISSING_FIELD", owner.post("/api/v1/order/list", fields("market", market, "list_type", "OCO")));
         refused(404, "UNKNOWN_ORDER", owner.delete("/api/v1/order/list?order_list_id=" + list.path("order_list_id").asString()));
-        final String open = ok(owner.post("/api/v1/order/list", bracket)).text("order_list_id");
+        refused(409, "ALREADY_RECEIVED", owner.post("/api/v1/order/list", bracket));
+        final String open = ok(owner.post("/api/v1/order/list",
+            fields(bracket, "orders", List.of(fields(entry, "client_order_id", "again"), profit, stop)))).text("order_list_id");
         assertEquals(3, ok(owner.delete("/api/v1/order/list?order_list_id=" + open)).json().path("count").asInt());
     }
 
