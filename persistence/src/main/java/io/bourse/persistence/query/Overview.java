@@ -1,6 +1,7 @@
 package io.bourse.persistence.query;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.bourse.accounts.data.Iban;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.persistence.database.AccountTable;
@@ -17,6 +18,7 @@ import org.jooq.Table;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
+import java.text.Normalizer;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -169,6 +171,19 @@ public final class Overview implements AutoCloseable {
             .where(HAS_ACCOUNT, USERS.ACCOUNT_ID.in(accountIds)).fetchMap(USERS.ACCOUNT_ID, Overview::person);
     }
 
+    /** Users by the ids of their withdrawals. */
+    public Map<Long, Person> ownersOfWithdrawals(final Collection<Long> withdrawalIds) {
+        return dsl.select().from(TRANSFERS).join(ACCOUNTS).on(ACCOUNTS.ACCOUNT_ID.eq(TRANSFERS.ACCOUNT_ID))
+            .join(USERS).on(USERS.USER_ID.eq(ACCOUNTS.EXTERNAL_ID))
+            .where(TRANSFERS.WITHDRAWAL_ID.in(withdrawalIds)).fetchMap(TRANSFERS.WITHDRAWAL_ID, Overview::person);
+    }
+
+    /** PENDING, SETTLED or REJECTED. */
+    public Optional<String> statusOfWithdrawal(final long withdrawalId) {
+        return dsl.select(TRANSFERS.STATUS).from(TRANSFERS).where(TRANSFERS.WITHDRAWAL_ID.eq(withdrawalId))
+            .fetchOptional(row -> row.value1().getLiteral());
+    }
+
     /** All assets. */
     public List<Asset> assets() {
         return dsl.selectFrom(ASSETS).fetch(row -> new Asset(row.getAssetId(), row.getSymbol(), row.getDecimals()));
@@ -230,9 +245,7 @@ public final class Overview implements AutoCloseable {
             .fetchOptional(AUDIT_LOG.ENTRY_ID).orElse(0L);
         final var users = dsl.selectFrom(USERS).where(matches(search)).limit(SEARCHED_USERS_MAX).fetch();
         users.addAll(dsl.fetch(USERS, USERS.USERNAME_KEY.eq("operator:" + Row.User.keyOf(search))));
-        return AUDIT_LOG.ENTRY_ID.gt(oldestId).and(DSL.or(AUDIT_LOG.USER_ID.in(users.getValues(USERS.USER_ID)),
-            AUDIT_LOG.SUBJECT.in(users.map(user -> user.getUserId().toString())),
-            AUDIT_LOG.SUBJECT.in(users.getValues(USERS.USERNAME_KEY)),
+        return AUDIT_LOG.ENTRY_ID.gt(oldestId).and(AuditSearch.concerns(users).or(
             DSL.function("concat_ws", String.class, DSL.inline(" "), AUDIT_LOG.ACTION, AUDIT_LOG.SUBJECT, AUDIT_LOG.ADDRESS,
                 AUDIT_LOG.REQUEST, AUDIT_OUTCOMES.OUTCOME).containsIgnoreCase(search)));
     }
@@ -248,7 +261,7 @@ public final class Overview implements AutoCloseable {
             DSL.select(API_KEYS.USER_ID).from(API_KEYS).where(API_KEYS.API_KEY.eq(search)),
             DSL.select(DEPOSIT_ADDRESSES.USER_ID).from(DEPOSIT_ADDRESSES).where(DSL.lower(DEPOSIT_ADDRESSES.ADDRESS).eq(lower)),
             DSL.select(WITHDRAWAL_ADDRESSES.USER_ID).from(WITHDRAWAL_ADDRESSES)
-                .where(DSL.lower(WITHDRAWAL_ADDRESSES.ADDRESS).eq(lower)),
+                .where(DSL.lower(WITHDRAWAL_ADDRESSES.ADDRESS).in(spellings(lower))),
             owners(DEPOSITS.ACCOUNT_ID, DEPOSITS.TRANSACTION_ID.in(search, lower)),
             owners(PAYOUTS.ACCOUNT_ID, PAYOUTS.TRANSACTION_ID.in(search, lower))));
         if (search.matches("[0-9]{1,18}")) {
@@ -260,6 +273,13 @@ public final class Overview implements AutoCloseable {
             found.add(DSL.select(DSL.val(UUID.fromString(search))));
         }
         return USERS.USER_ID.in(found.stream().reduce(Select::unionAll).orElseThrow());
+    }
+
+    /** An address as it is typed, and for an IBAN also without separators and in groups of four. */
+    private static List<String> spellings(final String address) {
+        final String plain =
+            Normalizer.normalize(address, Normalizer.Form.NFKC).replaceAll("[^\\p{L}\\p{N}]", "").replaceFirst("^iban", "");
+        return Iban.hasForm(plain) ? List.of(address, plain, plain.replaceAll("(.{4})(?=.)", "$1 ")) : List.of(address);
     }
 
     private static Select<Record1<UUID>> owners(final TableField<?, Long> accountId, final Condition wanted) {

@@ -8,12 +8,14 @@ import io.bourse.accounts.data.Row;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.api.rest.FundsResource;
 import io.bourse.gateway.api.rest.KeyResource;
+import io.bourse.gateway.api.rest.NetworkResource;
 import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.SecurityResource;
 import io.bourse.gateway.api.rest.StatusResource;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.custody.Verdict;
 import io.bourse.gateway.business.custody.Withdrawal;
+import io.bourse.gateway.business.listings.PriceProtection;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
@@ -91,6 +93,9 @@ public final class OverviewResource {
             Route.get("/overview/users/{id}", INSPECT, this::user),
             Route.get("/overview/withdrawals", INSPECT, call ->
                 HttpResponse.ok(Json.object("to_approve", withdrawals(true), "to_pay", withdrawals(false)))),
+            Route.get("/overview/withdrawals/{id}", INSPECT, this::withdrawal),
+            Route.get("/overview/listing", INSPECT, _ -> HttpResponse.ok(Json.object(PriceProtection.RANGE,
+                PriceProtection.RANGE_BASIS_POINTS, PriceProtection.BAND, PriceProtection.BAND_BASIS_POINTS))),
             Route.get("/overview/operators", INSPECT, this::operators));
     }
 
@@ -149,6 +154,13 @@ public final class OverviewResource {
         return rows.stream().map(row -> new Waiting(Withdrawal.of(catalogue, row), names.get(row.userId()),
             people.containsKey(row.accountId()) && people.get(row.accountId()).blocked(),
             approvers.getOrDefault(row.withdrawalId(), List.of()), verdicts.apply(row.withdrawalId()))).toList();
+    }
+
+    /** Whether a withdrawal is pending, settled or rejected; null if there is none. */
+    private HttpResponse withdrawal(final HttpCall call) {
+        final long id = NetworkResource.withdrawalId(call);
+        readYourWrites.awaitAll();
+        return HttpResponse.ok(Json.object("transfer_status", overview.statusOfWithdrawal(id).orElse(null)));
     }
 
     private HttpResponse operators(final HttpCall call) {
