@@ -201,7 +201,7 @@ final class PayoutsTest {
         agree(fund + "&amount=100&idempotency_key=in").ok();
         assertEquals("APPROVAL_NEEDED", post(first, payout).text("code"));
         post(second, payout).ok();
-        agree(payout).ok();
+        post(first, payout).ok();
         assertEquals("70", second.get("/api/v1/perpetuals").ok().json().findPath("fund_equity").asString());
         assertEquals(List.of(), exchange.tablesThatARebuildChanges());
     }

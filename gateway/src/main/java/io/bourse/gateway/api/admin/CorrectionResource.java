@@ -19,11 +19,13 @@ import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Field;
+import io.bourse.gateway.transport.request.OrMissing;
 import io.bourse.persistence.query.Overview;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -78,39 +80,42 @@ public final class CorrectionResource {
             default -> throw AccountCode.BAD_DIRECTION.error("The direction must be CREDIT or DEBIT.");
         };
         final Asset asset = catalogue.asset(call.parameters().required("asset"));
-        final UUID userId = UserLookup.byId(users, UserLookup.id(call.parameters().required("id"))).userId();
+        final Users.User user = UserLookup.byId(users, UserLookup.id(call.parameters().required("id")));
+        final UUID userId = user.userId();
         final UUID id = IdempotencyIds.of("correction", "", IdempotencyIds.plain(reference));
         final Command command = new Command.Correct(id, userId, asset.assetId(), sign * FundsResource.amount(call, asset),
             reason, reference, call.principal().user().userId());
         new AssetTerms(cluster, registry, asset).credit(() -> registry.execute(command));
         final Row.Correction correction = registry.get(Row.Correction.class, Index.CORRECTION.path(id)).orElseThrow();
         call.wasApprovedBy(List.of(correction.proposedBy()));
-        return text(userId, correction);
+        return text(userId, user.username(), correction);
     }
 
     private List<Correction> list(final HttpCall call) {
         final Instant before = Custody.time(OrdersResource.id(call, "before", Long.MAX_VALUE));
         final int limit = call.parameters().count("limit", ROWS, ROWS_MAX);
         readYourWrites.awaitAll();
+        final List<Map.Entry<UUID, Row.Correction>> rows = overview.corrections(before, limit);
+        final Map<UUID, String> names = overview.usernames(rows.stream().map(Map.Entry::getKey).toList());
         // A proposal that has expired does not keep its asset from being removed.
-        return overview.corrections(before, limit).stream()
+        return rows.stream()
             .filter(each -> each.getValue().approved() != null ||
                 catalogue.findAsset(each.getValue().asset()).isPresent())
-            .map(each -> text(each.getKey(), each.getValue())).toList();
+            .map(each -> text(each.getKey(), names.get(each.getKey()), each.getValue())).toList();
     }
 
-    private Correction text(final UUID userId, final Row.Correction it) {
+    private Correction text(final UUID userId, final String username, final Row.Correction it) {
         final String waiting =
             it.expires() != null && it.expires().isBefore(Instant.now()) ? "Expired" : "Waits for Another Approval";
         return new Correction(it.approved() == null ? waiting : "Corrected", userId.toString(),
             it.amount() > 0 ? "CREDIT" : "DEBIT", it.asset(),
             catalogue.asset(it.asset()).amountText(Math.abs(it.amount())), it.reason(), it.reference(),
             Stream.concat(Stream.of(it.proposedBy()), Stream.ofNullable(it.approvedBy())).map(UUID::toString).toList(),
-            it.proposed().toEpochMilli());
+            it.proposed().toEpochMilli(), username);
     }
 
     record Correction(
         String status, String userId, String direction, String asset, String quantity, String reason, String reference,
-        List<String> approvedBy, long timestamp) {
+        List<String> approvedBy, long timestamp, @OrMissing String username) {
     }
 }

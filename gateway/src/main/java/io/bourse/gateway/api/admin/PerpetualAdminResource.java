@@ -29,6 +29,7 @@ import io.bourse.gateway.business.listings.TermFields;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.Futures;
+import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
@@ -36,6 +37,7 @@ import io.bourse.gateway.transport.request.OrNull;
 import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.TradingCode;
+import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
 import io.bourse.schema.ResultCode;
 
@@ -64,16 +66,20 @@ public final class PerpetualAdminResource {
     private final Users users;
     private final Overview overview;
     private final Consents consents;
+    private final History history;
+    private final ReadYourWrites readYourWrites;
 
     public PerpetualAdminResource(
         final ClusterRequests cluster, final Catalogue catalogue, final Futures futures, final Users users,
-        final Overview overview, final Consents consents) {
+        final Overview overview, final Consents consents, final History history, final ReadYourWrites readYourWrites) {
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.futures = futures;
         this.users = users;
         this.overview = overview;
         this.consents = consents;
+        this.history = history;
+        this.readYourWrites = readYourWrites;
     }
 
     /** Its routes. */
@@ -174,9 +180,18 @@ public final class PerpetualAdminResource {
         final long accountId = user == null ? 0 : UserLookup.byId(users, UserLookup.id(user)).accountId();
         final Runnable payment =
             () -> RequestErrors.awaitOk(cluster.perpetuals().payFund(instrument.instrumentId(), accountId, amount, id));
-        consents.payFund(call, new Command.PayFund(instrument.instrumentId(), accountId, amount, id), payment);
+        if (user == null || !wasPaid(id, accountId, amount)) {
+            consents.payFund(call, new Command.PayFund(instrument.instrumentId(), accountId, amount, id), payment);
+        }
         futures.forget(instrument);
         return new Done("Paid");
+    }
+
+    /** The repetition of an approval must not become a new proposal, as if the money had not moved. */
+    private boolean wasPaid(final UUID id, final long accountId, final long amount) {
+        readYourWrites.awaitAll();
+        return history.transfers().find(id).filter(row ->
+            row.amount() == Math.abs(amount) && accountId == (amount > 0 ? row.accountId() : row.toAccountId())).isPresent();
     }
 
     private Risks risks() {

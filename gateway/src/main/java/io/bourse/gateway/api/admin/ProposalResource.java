@@ -1,5 +1,6 @@
 package io.bourse.gateway.api.admin;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Hold;
 import io.bourse.accounts.data.Index;
@@ -10,6 +11,7 @@ import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.StrictControls;
 import io.bourse.gateway.business.custody.Verdict;
 import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.IdempotencyIds;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
@@ -17,6 +19,7 @@ import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.AccountCode;
 import io.bourse.gateway.transport.request.Field;
+import io.bourse.gateway.transport.request.OrMissing;
 import io.bourse.gateway.transport.request.OrNull;
 import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.persistence.query.Overview;
@@ -45,25 +48,27 @@ public final class ProposalResource {
     private final ReadYourWrites readYourWrites;
     private final Registry registry;
     private final StrictControls controls;
+    private final Users users;
 
     /** What a proposal is about. */
     enum Kind { REQUEST, DEPOSIT, FEES, CORRECTION, WITHDRAWAL }
 
     public ProposalResource(
         final Catalogue catalogue, final Registry registry, final Overview overview, final ReadYourWrites readYourWrites,
-        final StrictControls controls) {
+        final StrictControls controls, final Users users) {
         this.catalogue = catalogue;
         this.overview = overview;
         this.readYourWrites = readYourWrites;
         this.registry = registry;
         this.controls = controls;
+        this.users = users;
     }
 
     public List<Route> routes() {
         return List.of(
             Route.get(CONTROLS, INSPECT, one(Controls.class, call -> new Controls(controls.areOn()))),
             Route.post(CONTROLS, OPERATE, one(Controls.class, this::set), Field.flag("is_strict")),
-            Route.get(PROPOSALS, INSPECT, many(Proposal.class, call -> list())),
+            Route.get(PROPOSALS, INSPECT, many(Listed.class, call -> list())),
             Route.delete(PROPOSALS + "/{id}", OPERATE, one(Done.class, this::retract)));
     }
 
@@ -82,9 +87,11 @@ public final class ProposalResource {
         return new Done("Withdrew Proposal");
     }
 
-    private List<Proposal> list() {
+    private List<Listed> list() {
+        final ProposedPayments money = new ProposedPayments(catalogue, registry, users);
         return Stream.of(requests(), payments(), corrections(), approvals()).flatMap(each -> each)
-            .sorted(Comparator.comparingLong(Proposal::timestamp)).toList();
+            .sorted(Comparator.comparingLong(Proposal::timestamp))
+            .map(it -> new Listed(it, money.of(it.proposedRequest()).orElse(null))).toList();
     }
 
     private Stream<Proposal> requests() {
@@ -157,6 +164,9 @@ public final class ProposalResource {
         final UUID id, final Kind kind, final String request, final UUID operatorId, final Instant time, final Instant due) {
         return new Proposal(id.toString(), kind.name(), request, operatorId.toString(), time.toEpochMilli(),
             due == null ? null : due.toEpochMilli(), true, null);
+    }
+
+    record Listed(@JsonUnwrapped Proposal proposal, @OrMissing ProposedPayments.Payment payment) {
     }
 
     record Controls(boolean isStrict) {

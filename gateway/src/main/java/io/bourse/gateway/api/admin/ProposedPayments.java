@@ -1,0 +1,113 @@
+package io.bourse.gateway.api.admin;
+
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Row;
+import io.bourse.gateway.business.users.Registry;
+import io.bourse.gateway.business.users.Users;
+import io.bourse.gateway.trading.catalogue.Catalogue;
+import io.bourse.gateway.trading.orders.IdempotencyIds;
+import io.bourse.gateway.transport.request.OrMissing;
+import io.bourse.gateway.transport.request.OrNull;
+import io.netty.handler.codec.http.QueryStringDecoder;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds out which money a proposed request moves. An instance serves one list, and reads each of its customers once. */
+final class ProposedPayments {
+    private static final Pattern PATH = Pattern.compile("POST /api/v1/admin/(\\w+)/([^/]+)(.*)");
+
+    private final Map<UUID, Optional<Users.User>> customers = new HashMap<>();
+    private final Catalogue catalogue;
+    private final Registry registry;
+    private final Users users;
+
+    /** Where money is before or after a payment. */
+    enum Place { USER, OUTSIDE, FEES, FUND }
+
+    ProposedPayments(final Catalogue catalogue, final Registry registry, final Users users) {
+        this.catalogue = catalogue;
+        this.registry = registry;
+        this.users = users;
+    }
+
+    /** Empty for a request that moves no money of a customer. */
+    Optional<Payment> of(final String request) {
+        final QueryStringDecoder decoded = new QueryStringDecoder(request);
+        final Matcher path = PATH.matcher(decoded.path());
+        if (!path.matches()) {
+            return Optional.empty();
+        }
+        final String subject = path.group(2);
+        final UnaryOperator<String> field = name -> decoded.parameters().get(name).getFirst();
+        return switch (path.group(1) + path.group(3)) {
+            case "approvals", "withdrawals/payment" -> ofWithdrawal(Long.parseLong(subject), Place.USER, Place.OUTSIDE);
+            case "withdrawals" -> ofWithdrawal(Long.parseLong(subject), Place.OUTSIDE, Place.USER);
+            case "users/deposit" -> ofUser(subject, field, Place.OUTSIDE, Place.USER, booking(field));
+            case "users/fees" -> ofUser(subject, field, Place.FEES, Place.USER, null);
+            case "users/corrections" -> "CREDIT".equals(field.apply("direction"))
+                ? ofUser(subject, field, Place.OUTSIDE, Place.USER, null)
+                : ofUser(subject, field, Place.USER, Place.OUTSIDE, null);
+            case "perpetuals/fund" ->
+                decoded.parameters().containsKey("other_user_id") ? ofFund(subject, field) : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<Payment> ofWithdrawal(final long id, final Place from, final Place to) {
+        return registry.get(Row.Target.class, Index.TARGET_BY_WITHDRAWAL.path(id)).flatMap(it ->
+            payment(it.userId(), it.asset(), catalogue.asset(it.asset()).amountText(it.amount()), from, to, outside(id, it)));
+    }
+
+    /** A withdrawal to a custodian that was requested before release 0.10 has no payout. */
+    private Outside outside(final long withdrawalId, final Row.Target target) {
+        return registry.get(Row.Payout.class, Index.PAYOUT.path(withdrawalId))
+            .map(it -> new Outside(it.address(), it.memo(), it.network(), catalogue.asset(it.asset()).amountText(it.fee()),
+                it.status().name(), null, null))
+            .or(() -> registry.get(Row.Address.class, Index.ADDRESS.path(target.userId(), target.addressId()))
+                .map(it -> new Outside(it.address(), it.memo(), Row.Payout.CUSTODIAN, null, null, null, null)))
+            .orElse(null);
+    }
+
+    private Outside booking(final UnaryOperator<String> field) {
+        return Row.Booking.pathOf(field.apply("asset"), IdempotencyIds.plain(field.apply("reference")))
+            .flatMap(path -> registry.get(Row.Booking.class, path))
+            .map(it -> new Outside(null, null, Row.Payout.BANK, null, null, it.evidence().payer(), it.evidence().text()))
+            .orElse(null);
+    }
+
+    private Optional<Payment> ofUser(
+        final String userId, final UnaryOperator<String> field, final Place from, final Place to, final Outside outside) {
+        return payment(UUID.fromString(userId), field.apply("asset"), field.apply("quantity"), from, to, outside);
+    }
+
+    private Optional<Payment> ofFund(final String market, final UnaryOperator<String> field) {
+        final String amount = field.apply("amount");
+        final boolean isOut = amount.startsWith("-");
+        return catalogue.find(market)
+            .flatMap(it -> payment(UUID.fromString(field.apply("other_user_id")), it.quote().symbol(), amount.replace("-", ""),
+                isOut ? Place.FUND : Place.USER, isOut ? Place.USER : Place.FUND, null));
+    }
+
+    private Optional<Payment> payment(
+        final UUID userId, final String asset, final String quantity, final Place from, final Place to, final Outside outside) {
+        return customers.computeIfAbsent(userId, users::user).map(user ->
+            new Payment(userId.toString(), user.username(), user.blocked(), asset, quantity, from.name(), to.name(), outside));
+    }
+
+    record Payment(
+        String userId, @OrNull String username, boolean isBlocked, String asset, String quantity, String paidFrom, String paidTo,
+        @OrMissing Outside outside) {
+    }
+
+    /** The destination and the state of a withdrawal, or the payer of a booking. */
+    record Outside(
+        @OrMissing String address, @OrMissing String memo, String network, @OrMissing String withdrawalFee,
+        @OrMissing String withdrawalStatus, @OrMissing String payer, @OrMissing String bookingText) {
+    }
+}
