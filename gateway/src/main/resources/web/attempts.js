@@ -44,11 +44,13 @@ const OPEN_MAX = 50;
 const LEDGER_ROWS = 1000;
 
 const once = (/** @type {Attempt} */ { firstMs }) => ({ first_sent: firstMs, deadline: firstMs + DEADLINE_MS });
+const isOfOperator = (/** @type {Request | undefined} */ request) => Boolean(request?.path.startsWith('admin/'));
 /** The routes of operators take no deadline. */
-const inTime = (/** @type {Attempt} */ { request }) => (request?.path.startsWith('admin/') ? {} : { deadline: exchangeNowMs() + DEADLINE_MS });
+const inTime = (/** @type {Attempt} */ { request }) => (isOfOperator(request) ? {} : { deadline: exchangeNowMs() + DEADLINE_MS });
 
 /**
- * How a request is made safe to repeat, and how its outcome can be read. A payment and a setting are simply sent again.
+ * How a request is made safe to repeat, and how its outcome can be read. The others are simply sent again. A `reference` names its
+ * payment in its own fields.
  * @satisfies {Record<string, {stamp: (body: Row, attempt: Attempt) => Row, find: ((attempt: Attempt) => Promise<Outcome | null>) | null}>}
  */
 const KINDS = {
@@ -57,6 +59,7 @@ const KINDS = {
     find: findOrder },
   margin: { stamp: (body, attempt) => ({ ...body, ...once(attempt) }), find: findMargin },
   payment: { stamp: (body, attempt) => ({ ...body, idempotency_key: attempt.id, ...inTime(attempt) }), find: null },
+  reference: { stamp: (body) => body, find: null },
   setting: { stamp: (body, attempt) => ({ ...body, ...inTime(attempt) }), find: null },
 };
 
@@ -84,11 +87,11 @@ export const isLookedUp = (attempt) => Boolean(KINDS[attempt.kind].find);
 
 /**
  * Of another user, only what prevents a second execution is kept. A change of margin needs nothing, because it names the margin
- * that it starts from, and neither does a setting.
+ * that it starts from, and neither does a setting or a reference.
  * @param {Attempt[]} next
  */
 function save(next) {
-  attempts = next.filter((each) => each.owner === owner || !['margin', 'setting'].includes(each.kind))
+  attempts = next.filter((each) => each.owner === owner || !['margin', 'setting', 'reference'].includes(each.kind))
     .map((each) => (each.owner === owner ? each : { ...each, request: undefined }));
   store(STORED, attempts.length ? attempts : null, sessionStorage);
   listener.onChange();
@@ -111,7 +114,9 @@ const notSent = (/** @type {string} */ code) => failure(new ApiError(0, code, co
 export async function send(request) {
   const { kind, subject } = request;
   const earlier = attempts.find((each) => each.owner === owner && each.subject === subject);
-  if (busy.has(subject) || !earlier && openAttempts().length >= OPEN_MAX) {
+  // With another reference or another customer, an operator's payment would be a second one.
+  const isAnother = earlier && kind !== 'setting' && isOfOperator(earlier.request) && !repeats(earlier, request);
+  if (busy.has(subject) || isAnother || !earlier && openAttempts().length >= OPEN_MAX) {
     throw notSent('EARLIER_OPEN');
   }
   const start = () => deliver({ owner: owner ?? '', kind, subject, id: newId(), firstMs: exchangeNowMs() }, request, null);
@@ -174,7 +179,7 @@ async function deliver(attempt, request, earlier) {
     if (error.code === 'ALREADY_EXECUTED') {
       return {};
     }
-    if (earlier && error.code === 'IDEMPOTENCY_MISMATCH') {
+    if (earlier && error.code === 'IDEMPOTENCY_MISMATCH' && !repeats(earlier, request)) {
       listener.onOutcome(earlier, {});
       throw notSent('EARLIER_DONE');
     }

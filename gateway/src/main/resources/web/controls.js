@@ -69,9 +69,26 @@ export const languageChoice = () => html`<select aria-label=${t.language}
   @change=${(/** @type {{target: HTMLSelectElement}} */ event) => chooseLanguage(event.target.value)}>${languages.map(([code, name]) =>
   html`<option value=${code} .selected=${code === language}>${name}</option>`)}</select>`;
 
+/** Puts a new value into a field, but not while somebody may be typing in it. */
+export const unlessTyping = directive(class extends Directive {
+  shown = '';
+
+  /** @param {{element: HTMLInputElement}} part @param {[string]} values */
+  update({ element }, [value]) {
+    if (value !== this.shown && element !== document.activeElement) {
+      element.value = value;
+    }
+    this.shown = element.value === value ? value : this.shown;
+    return noChange;
+  }
+});
+
+/** A browser reports a change at each digit of the year. The form hears only of a whole date, or of none. */
+const onDate = (/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).validity.valid || event.stopPropagation();
+
 /** @type {(name: string, label: string, value?: string) => unknown} */
 export const dateField = (name, label, value = '') => html`<label class="field">${label}<input type="date" name=${name}
-  .value=${value}></label>`;
+  min="1970-01-01" max="9999-12-31" @change=${onDate} ${unlessTyping(value)}></label>`;
 
 /**
  * The fields of a form by name, with numbers as plain decimals.

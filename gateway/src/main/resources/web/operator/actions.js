@@ -1,7 +1,8 @@
 // Operator actions. Each has a button `label`, a `title`, a required `scope` (default OPERATE), the `method` (default POST),
 // `path` and fixed `body` of its request, input `fields`, and a description of its `effect`. `warnings` are about unusual values,
-// `result` describes the answer, and `next` turns the values into another action, or into the text of a problem. `send` takes
-// the place of the one request, and an action that `isHarmless` needs no confirmation. A field with several inputs draws them
+// `result` describes the answer, `check` returns the text of a problem, and `next` that or another action. `send` takes
+// the place of the one request, a `subject` tells apart the payments that have the same path,
+// and an action that `isHarmless` needs no confirmation. A field with several inputs draws them
 // with `control`, and makes one value of them with `read`. `lines` are fixed names and values to review.
 
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
@@ -34,8 +35,8 @@ export const asset = (name, label, assets, value) => ({ name, label, value, choi
 const tier = (value) => ({ ...integer('fee_tier', say`Fee tier`, value), choices: TIERS });
 export const fees = (market) => [share('maker_fee_ppm', say`Maker fee`, market.maker_fee_ppm, 4), share('taker_fee_ppm', say`Taker fee`, market.taker_fee_ppm, 4)];
 export const steps = (market = {}) => [decimal('tick_size', say`Price step`, market.tick_size), decimal('step_size', say`Quantity step`, market.step_size)];
-export const protection = () => [share('price_range_bps', say`Market orders trade within`, undefined, 2),
-  share('price_band_bps', say`Limits must be within`, undefined, 2)];
+export const protection = (market = {}) => [share('price_range_bps', say`Market orders trade within`, market.price_range_bps, 2),
+  share('price_band_bps', say`Limits must be within`, market.price_band_bps, 2)];
 export const SIZES = [decimal('min_quantity', say`Smallest quantity`), decimal('max_quantity', say`Largest quantity`),
   decimal('min_notional', say`Smallest value`), decimal('max_notional', say`Largest value`)];
 
@@ -63,10 +64,12 @@ export const ofMarket = (market) => [
 
 export const limits = (row) => ({ label: say`Limits`, title: say`Limit withdrawals and deposits of ${row.asset}`,
   path: `admin/assets/${row.asset}/withdrawal-limit`, effect: say`The limits apply to withdrawals and deposits that are requested from now on.`,
+  check: (values) => ['per_day', 'approval_above', 'deposit_approval_above'].some((name) => row[name] && !values[name]) &&
+    say`A limit cannot be removed once it is set. Enter a higher amount instead.`,
   fields: [decimal('per_day', say`For one user in 24 hours`, row.per_day), decimal('approval_above', say`Two approvals above`, row.approval_above),
     decimal('deposit_approval_above', say`Deposits: two operators above`, row.deposit_approval_above)].map(optional) });
 
-export const depositResult = ({ credited_before: before, quantity, asset: symbol }, user) => (before
+export const depositResult = ({ credited_before: before, quantity, asset: symbol }, user) => quantity && (before
   ? say`Nothing was moved: this reference credited ${number(quantity)} ${symbol} to ${nameOf(user)} before (${moment(before)}).`
   : say`${number(quantity)} ${symbol} credited to ${nameOf(user)}.`);
 
@@ -80,6 +83,8 @@ export function ofUser(user, assets, levels) {
     { ...about(say`Correction`, 'corrections'), effect: say`Nothing moves until a second operator approves it under Corrections.`,
       fields: [{ name: 'direction', label: say`Direction`, choices: ['CREDIT', 'DEBIT'], shown: inWords }, asset('asset', say`Asset`, assets),
         decimal('quantity', say`Quantity`), text('reason', say`Reason`), text('reference', say`Reference, such as a ticket number`)] },
+    { ...about(say`Pay collected fees`, 'fees'), effect: say`The user can use the money at once. This cannot be undone. Each reference is credited once.`,
+      fields: [asset('asset', say`Asset`, assets), decimal('quantity', say`Quantity`), text('reference', say`Reference, such as a ticket number`)] },
     { ...about(say`Settings`, 'settings'), effect: say`The settings apply at once.`,
       fields: [tier(user.fee_tier), integer('trade_group', say`Trade group`, user.trade_group),
         integer('max_open_orders', say`Most open orders`, user.max_open_orders),
@@ -100,15 +105,16 @@ export function ofUser(user, assets, levels) {
   ];
 }
 
-export function ofWithdrawal(row, needsApproval) {
+/** The approval, the settlement and the rejection of a withdrawal. */
+export function ofWithdrawal(row, lines) {
   const to = row.address ?? say`no address`;
-  const about = (label, path) => ({ label, path: `admin/${path}/${row.withdrawal_id}`,
+  const about = (label, path) => ({ label, lines, path: `admin/${path}/${row.withdrawal_id}`,
     title: say`${label} ${number(row.quantity)} ${row.asset} of ${nameOf(row)} to ${to}` });
   return [
-    needsApproval ? { ...about(say`Approve`, 'approvals'), effect: say`It may be paid when two different operators have approved it.` }
-      : { ...about(say`Settle`, 'withdrawals'), scope: 'CUSTODY', body: { outcome: 'settle' },
-        fields: [optional(text('transaction_id', say`Reference of the payment`))],
-        effect: say`Confirm only if the payment has been made. The money leaves the account for good.` },
+    { ...about(say`Approve`, 'approvals'), effect: say`It may be paid when two different operators have approved it.` },
+    { ...about(say`Settle`, 'withdrawals'), scope: 'CUSTODY', body: { outcome: 'settle' },
+      fields: [optional(text('transaction_id', say`Reference of the payment`))],
+      effect: say`Confirm only if the payment has been made. The money leaves the account for good.` },
     { ...about(say`Reject`, 'withdrawals'), scope: 'CUSTODY', body: { outcome: 'reject' },
       fields: [optional(text('reason', say`Reason, which the customer sees`))],
       effect: say`Confirm only if no payment has been made. The money is available to the user again.` },

@@ -1,19 +1,23 @@
 // Entry point of the operator page: logs in, then polls and renders the view named in the URL.
 
 import { api, call, identify } from '../api.js';
+import { resumeAttempts } from '../attempts.js';
 import { brand, languageChoice, revealCurrentLink } from '../controls.js';
 import { html, nothing, render } from '../lib/lit-html-3.3.3/lit-html.js';
 import { language, time } from '../locale.js';
 import { t } from '../texts.js';
-import { actionDialog, offerActions, problemOf } from './confirmation.js';
+import { actionDialog, attemptLines, offerActions } from './confirmation.js';
+import { problemOf } from './money.js';
 import { inWords, say } from './say.js';
 import { VIEWS } from './views.js';
 
 const SESSION = 'bourse.operator';
 const REFRESH_MS = 3000;
+/** An action that is sent again tells its own outcome. */
+const LISTENER = { onChange: draw, onOutcome() {} };
 
 let session = null;
-/** The most recently loaded data: `{hash, data, readMs}`. */
+/** The most recently loaded data: `{hash, view, query, data, readMs}`. */
 let shown = null;
 let problem = null;
 let needsCode = false;
@@ -35,6 +39,10 @@ function enter(next, reason = null) {
   identify(next);
   sessionStorage.setItem(SESSION, JSON.stringify(next));
   offerActions(next?.scopes ?? [], draw, read);
+  // The open attempts of a session that has ended by itself stay for the next login of their operator.
+  if (next) {
+    resumeAttempts(next.user_id, LISTENER);
+  }
   read();
 }
 
@@ -55,6 +63,9 @@ async function logIn(event) {
 async function logOut(reason) {
   await api.logOut().catch(() => {});
   enter(null, reason);
+  if (!reason) {
+    resumeAttempts(null, LISTENER);
+  }
 }
 
 async function read() {
@@ -81,7 +92,7 @@ async function read() {
     return;
   }
   problem = error ? problemOf(error) : null;
-  shown = error ? shown : { hash, data, readMs: Date.now() };
+  shown = error ? shown : { hash, view, query, data, readMs: Date.now() };
   timer = setTimeout(read, REFRESH_MS);
   draw();
 }
@@ -95,10 +106,11 @@ function logInForm() {
     <button type="submit" class="main">${say`Log in`}</button><p class="problem" role="alert">${problem}</p></form></main>`;
 }
 
-function content({ view, query }) {
-  const isRead = shown?.hash === location.hash;
+function content({ view }) {
+  // A view stays while its filters are being used, so that nobody types into a field that is gone.
+  const isRead = shown?.hash === location.hash || shown?.view === view && document.activeElement?.closest('main form');
   return html`<p class="banner" role="status" ?hidden=${!problem}>${problem} ${isRead ? say`This is the state of ${time(shown.readMs)}.` : ''}</p>
-    <main>${isRead ? view.draw(shown.data, query) : html`<p class="empty">${t.loading}</p>`}</main>`;
+    ${attemptLines()}<main>${isRead ? view.draw(shown.data, shown.query) : html`<p class="empty">${t.loading}</p>`}</main>`;
 }
 
 function draw() {

@@ -2,9 +2,10 @@
 
 import { review } from '../controls.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
-import { moment } from '../locale.js';
+import { moment, number } from '../locale.js';
 import { nameOf } from './actions.js';
 import { buttons } from './confirmation.js';
+import { HOLDS } from './holds.js';
 import { get, panel, status } from './panel.js';
 import { parseRequest, requestInWords } from './requests.js';
 import { say } from './say.js';
@@ -20,12 +21,12 @@ const userNames = new Map();
 async function readProposals() {
   /** @type {Row[]} */
   const rows = await get('admin/proposals');
-  const unknown = new Set(rows.flatMap((row) => parseRequest(row.proposed_request).userIds).filter((id) => !userNames.has(id)));
+  const unknown = new Set(rows.filter((row) => !row.payment).flatMap((row) => parseRequest(row.proposed_request).userIds).filter((id) => !userNames.has(id)));
   for (const id of [...unknown].slice(0, NAMES_PER_REFRESH)) {
     userNames.set(id, await get(`/overview/users/${encodeURIComponent(id)}`).then(nameOf, () => id));
   }
   const present = rows.length ? await readPresentValues() : undefined;
-  return rows.map((row) => ({ ...row, ...requestInWords(row.proposed_request, userNames, present) }));
+  return rows.map((row) => ({ ...row, ...requestInWords(row.proposed_request, userNames, present, row.payment) }));
 }
 
 /** The settings that a proposal can change, by the beginning of its path. @returns {Promise<Map<string, Row>>} */
@@ -39,13 +40,20 @@ async function readPresentValues() {
     ...[...limits, ...banks].map(ofAsset), ...levels.map((/** @type {Row} */ row) => [`levels/${row.level}`, row])]);
 }
 
-/** The actions for a proposal. An operator agrees by sending its request again. */
-function actions(/** @type {Row} */ row) {
+/** An operator agrees to a proposal by sending its request again. @param {Row} row */
+export function approvalOf(row) {
+  const { sentence, lines } = row.lines ? row : requestInWords(row.proposed_request, userNames, undefined, row.payment);
   const { method, path } = parseRequest(row.proposed_request);
-  return buttons(
-    { label: say`Approve`, title: row.sentence, lines: row.lines, method, path, scope: row.proposal_type === 'DEPOSIT' ? 'CUSTODY' : 'OPERATE',
-      effect: say`It is executed at once, unless you have proposed it and it is not due yet.`,
-      result: (/** @type {Row} */ response) => (response.password ? `${say`The new password is shown only now:`} ${response.password}` : null) },
+  const amount = row.payment ? `: ${number(row.payment.quantity)} ${row.payment.asset}` : '';
+  return row.may_approve && { label: say`Approve`, title: sentence + amount, lines, method, path: path.replace('/api/v1/', ''),
+    scope: row.proposal_type === 'DEPOSIT' ? 'CUSTODY' : 'OPERATE',
+    effect: say`It is executed at once, unless you have proposed it and it is not due yet.`,
+    result: (/** @type {Row} */ response) => (response.password ? `${say`The new password is shown only now:`} ${response.password}` : null) };
+}
+
+/** @param {Row} row */
+function actions(row) {
+  return buttons(approvalOf(row),
     { label: say`Discard`, title: row.sentence, lines: row.lines, method: 'DELETE', path: `admin/proposals/${row.proposal_id}`,
       effect: say`The proposal ends, and nothing is executed.` });
 }
@@ -60,7 +68,8 @@ export const proposals = {
         effect: say`Under strict controls, loosening a control needs a second operator or a delay of 24 hours.` })),
     panel(say`Proposals`, rows, { Proposed: (row) => moment(row.timestamp),
       Name: (row) => operators.find((each) => each.user_id === row.proposed_by)?.username ?? row.proposed_by,
-      Request: (row) => html`<b>${row.sentence}</b>${review(row.lines)}`, Due: (row) => (row.due ? moment(row.due) : null), Actions: actions },
+      Request: (row) => html`<b>${row.sentence}</b>${review(row.lines)}${row.hold_reason ? status(false, HOLDS[row.hold_reason]) : ''}`,
+      Due: (row) => (row.due ? moment(row.due) : null), Actions: actions },
     undefined, (row) => `${row.proposed_by} ${row.proposed_request}`),
   ],
 };

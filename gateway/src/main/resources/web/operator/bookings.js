@@ -2,11 +2,16 @@
 
 import { call } from '../api.js';
 import { exact } from '../assets.js';
+import { dateField } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { sumOf } from '../numbers.js';
-import { optional, text } from './actions.js';
-import { buttons, problemOf } from './confirmation.js';
+import { depositResult, nameOf, optional, text } from './actions.js';
+import { approvalOf } from './approvals.js';
+import { buttons } from './confirmation.js';
+import { HOLDS } from './holds.js';
+import { execute, outcomeOf } from './money.js';
 import { PAGE, filters, get, holding, link, panel, status, userLink } from './panel.js';
+import { parseRequest, paymentLines } from './requests.js';
 import { inWords, say } from './say.js';
 
 /** @typedef {import('./panel.js').Row} Row */
@@ -58,35 +63,52 @@ export const removal = (asset) => ({ label: say`Remove a statement`, scope: 'CUS
   send: (/** @type {Row} */ days) => call('DELETE', `admin/assets/${asset}/bank-statement`, { query: days }),
   result: (/** @type {Row} */ response) => say`Bookings removed: ${response.voided_bookings}. Kept: ${response.kept_bookings}.` });
 
-/** Each booking is a deposit with a reference of its own, so sending it again is safe. @param {Row[]} rows */
-async function creditEach(rows) {
-  problems.clear();
-  for (const { asset, user_id: userId, quantity, reference } of rows) {
-    await call('POST', `admin/users/${userId}/deposit`, { body: { asset, quantity, reference } })
-      .catch((error) => problems.set(asset + reference, problemOf(error)));
-  }
-  return { count: rows.length - problems.size };
-}
-
 /** @param {string} username */
-async function userIdOf(username) {
+async function userNamed(username) {
   const found = await get('/overview/users', { search: username.trim() });
   const user = found.find((/** @type {Row} */ each) => each.username?.toLowerCase() === username.trim().toLowerCase());
   if (!user) {
     throw new Error(say`No customer has this username.`);
   }
-  return user.user_id;
+  return user;
 }
 
-/** @type {(label: string, rows: Row[]) => object} */
-const credit = (label, rows) => ({ label, scope: 'CUSTODY', send: () => creditEach(rows),
+/** Each booking is a deposit with a reference of its own. @param {Row} row */
+function credit(row) {
+  const { asset, quantity, reference, payer, booking_text: written } = row;
+  return { label: say`Credit`, scope: 'CUSTODY', title: say`Credit ${exact(quantity, asset)} ${asset} to ${nameOf(row)}`,
+    lines: paymentLines({ ...row, is_blocked: row.blocked, paid_from: 'OUTSIDE', paid_to: 'USER', outside: { payer, booking_text: written } }),
+    path: `admin/users/${row.user_id}/deposit`, subject: `${asset} ${reference}`, body: { asset, quantity, reference },
+    effect: say`The user can use the money at once. This cannot be undone. Each reference is credited once.`,
+    result: (/** @type {any} */ response) => depositResult(response, row) };
+}
+
+/** @param {Row[]} rows */
+async function creditEach(rows) {
+  problems.clear();
+  const outcomes = [];
+  for (const row of rows) {
+    const action = credit(row);
+    const outcome = await outcomeOf(execute({ ...action, label: action.title }));
+    outcomes.push(outcome);
+    if (outcome.problem) {
+      problems.set(row.asset + row.reference, outcome.problem);
+    }
+  }
+  return { creditedCount: outcomes.filter((each) => each.answer).length, proposedCount: outcomes.filter((each) => each.isProposed).length };
+}
+
+/** @param {Row[]} rows */
+const creditAll = (rows) => ({ label: say`Credit all that are ready`, scope: 'CUSTODY', send: () => creditEach(rows), effect: credit(rows[0]).effect,
   title: say`Credit ${exact(sumOf(rows.map((row) => row.quantity)), rows[0].asset)} ${rows[0].asset}`,
-  effect: say`The user can use the money at once. This cannot be undone. Each reference is credited once.`,
-  result: (/** @type {Row} */ response) => say`Bookings credited: ${response.count} of ${rows.length}.` });
+  lines: rows.map((row) => [nameOf(row), `${exact(row.quantity, row.asset)} ${row.asset}`]),
+  result: (/** @type {Row} */ { creditedCount, proposedCount }) => [say`Bookings credited: ${creditedCount} of ${rows.length}.`,
+    proposedCount && say`Waiting for a second operator: ${proposedCount}.`, problems.size && say`The list says what has become of the others.`]
+    .filter(Boolean).join(' ') });
 
 /** @param {Row} row */
-const assign = (row) => ({ ...credit(say`Assign`, [row]), fields: [text('username', say`Username`)],
-  send: async (/** @type {Row} */ { username }) => creditEach([{ ...row, user_id: await userIdOf(username) }]) });
+const assign = (row) => ({ label: say`Assign`, scope: 'CUSTODY', fields: [text('username', say`Username`)],
+  next: async (/** @type {Row} */ { username }) => credit({ ...row, ...await userNamed(username) }) });
 
 /** The id of a booking has its day. @param {Row} row */
 const pair = (row) => ({ label: say`Taken back`, scope: 'CUSTODY', path: `admin/assets/${row.asset}/bank-bookings/${row.possible_recall}`,
@@ -103,7 +125,7 @@ function decide(row) {
     fields: [{ name: 'booking_outcome', label: say`This booking is`, choices, shown: (/** @type {string} */ choice) => WORDS[choice] },
       ...(isIncoming ? [optional(text('username', say`Username, if it was credited before`))] : [])],
     async send(/** @type {Row} */ { username, ...decision }) {
-      const body = username ? { ...decision, credited_to: await userIdOf(username) } : decision;
+      const body = username ? { ...decision, credited_to: (await userNamed(username)).user_id } : decision;
       return call('POST', `admin/assets/${row.asset}/bank-bookings/${row.booking_id}`, { body });
     } };
 }
@@ -111,14 +133,16 @@ function decide(row) {
 /** @param {Row} row */
 function actionsOf(row) {
   const isFinal = !row.doubt && (row.partner !== null || row.booking_outcome === 'CREDITED');
-  return buttons(row.booking_state === 'NO_CUSTOMER' && assign(row), ['READY', 'BELOW_MINIMUM'].includes(row.booking_state) && credit(say`Credit`, [row]),
+  return buttons(row.proposal ? approvalOf(row.proposal) : row.may_credit && row.user_id && credit(row), row.booking_state === 'NO_CUSTOMER' && assign(row),
     row.possible_recall && pair(row), !isFinal && decide(row));
 }
 
 /** @param {Row} row */
 function stateOf(row) {
   const isOpen = row.booking_outcome === 'OPEN';
-  const problem = row.doubt ? WORDS[row.doubt] : isOpen && problems.get(row.asset + row.booking_id);
+  const hold = (row.proposal ?? row).hold_reason;
+  const waits = row.proposal && `${say`waits for a second operator`}: ${nameOf(row.proposal.payment)}`;
+  const problem = row.doubt ? WORDS[row.doubt] : isOpen && (HOLDS[hold] ?? waits ?? problems.get(row.asset + row.booking_id));
   if (problem) {
     return status(false, problem);
   }
@@ -128,8 +152,12 @@ function stateOf(row) {
 /** @param {string} asset @param {Query} query */
 export async function readBookings(asset, query) {
   const wanted = { ...query.from_day && { from_day: query.from_day }, ...query[asset] && { after_booking: query[asset] } };
-  const [bookings, books] = await Promise.all([get(`admin/assets/${asset}/bank-bookings`, wanted), get(`admin/assets/${asset}/bank-reconciliation`)]);
-  return { ...books, bookings: bookings.map((/** @type {Row} */ row) => ({ ...row, asset })) };
+  const [bookings, books, proposals] = await Promise.all([get(`admin/assets/${asset}/bank-bookings`, wanted),
+    get(`admin/assets/${asset}/bank-reconciliation`), get('admin/proposals')]);
+  const byReference = new Map(proposals.filter((/** @type {Row} */ row) => row.proposal_type === 'DEPOSIT' && row.payment.asset === asset)
+    .map((/** @type {Row} */ row) => [Object.fromEntries(parseRequest(row.proposed_request).fields).reference, row]));
+  return { ...books, bookings: bookings.map((/** @type {Row} */ row) =>
+    ({ ...row, asset, proposal: row.booking_outcome === 'OPEN' ? byReference.get(row.reference) : undefined })) };
 }
 
 /** @param {NonNullable<typeof statement>} it */
@@ -154,9 +182,9 @@ function reconciliationOf(books) {
 export function drawBookings(books, query) {
   const { asset, bookings } = books;
   const ready = bookings.filter((/** @type {Row} */ row) => row.booking_state === 'READY');
-  const tools = [filters('bank', {}, html`<label>${say`All bookings from`} <input type="date" name="from_day" value=${query.from_day ?? ''}></label>`),
+  const tools = [filters('bank', {}, dateField('from_day', say`All bookings from`, query.from_day)),
     bookings.length === PAGE ? link(say`Next page`, 'bank', { ...query, [asset]: bookings.at(-1).booking_id }) : nothing,
-    buttons(ready.length && credit(say`Credit all that are ready`, ready))];
+    buttons(ready.length && creditAll(ready))];
   return [statement && statement.asset === asset ? summaryOf(statement) : nothing,
     panel(`${query.from_day ? say`Bookings` : say`Open bookings`}: ${asset}`, bookings, { Day: (row) => row.booking_day, Amount: holding('quantity'),
       Payer: (row) => row.payer || null, Reference: (row) => row.booking_text, User: (row) => (row.user_id ? userLink(row) : null),

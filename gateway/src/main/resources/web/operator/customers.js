@@ -8,7 +8,7 @@ import { isOpen } from '../orders.js';
 import { nameOf, ofUser } from './actions.js';
 import { buttons } from './confirmation.js';
 import { amount, assetCell, code, get, holding, link, PAGE, panel, searchForm, status, userLink } from './panel.js';
-import { networkOf } from './payments.js';
+import { networkOf } from './requests.js';
 import { inWords, say } from './say.js';
 
 /**

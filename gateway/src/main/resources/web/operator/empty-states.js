@@ -12,14 +12,14 @@ const BY_TITLE = new Map([
   [say`Open orders`, say`This customer has no open orders.`],
   [say`Balances`, say`This customer has not deposited anything yet.`],
   [say`Pending withdrawals`, say`No withdrawal waits for an approval or a payment.`],
-  [say`Pending deposits`, say`No deposit waits for confirmations or an approval.`],
+  [say`Pending deposits`, say`No deposit waits for confirmations or a second operator.`],
   [say`Bank accounts`, say`Customers can pay by bank transfer once an asset has a bank account.`],
-  [say`Withdrawals to pay`, say`No customer waits for a bank transfer.`],
+  [say`Withdrawals to pay`, say`No bank transfer is due. Payments also lists the withdrawals that are held.`],
   [say`Corrections`, say`No balance has been corrected. A correction needs two operators.`],
   [say`By market`, say`Nothing was traded in this period.`],
   [say`Accounts that mostly trade with each other`, say`No pair of accounts stands out.`],
   [say`Audit log`, say`No entry was found. Try a shorter text.`],
-  [say`Proposals`, say`Nothing waits for a second operator.`],
+  [say`Proposals`, say`No operator has proposed anything. Payments also lists what has no approval yet.`],
 ]);
 
 /** @type {(title: string) => string} */

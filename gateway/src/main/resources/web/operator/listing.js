@@ -1,13 +1,17 @@
 // Lists an asset and a market: a few facts, then a proposal that the operator can change.
 
+import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
-import { asset, decimal, fees, integer, marketWarnings, optional, protection, SIZES, steps, text } from './actions.js';
+import { asset, decimal, fees, integer, limits, marketWarnings, optional, protection, SIZES, steps, text } from './actions.js';
+import { buttons } from './confirmation.js';
+import { get } from './panel.js';
 import { decimalsFor, marketFor } from './proposal.js';
 import { say } from './say.js';
 
 /** @typedef {Record<string, string>} Values */
 
-export const newAsset = {
+/** @param {boolean} isStrict whether the strict controls are on */
+export const newAsset = (isStrict) => ({
   label: say`New asset`,
   fields: [text('symbol', say`Symbol, such as USDC`), integer('chain_decimals', say`Decimals on its chain, or of the currency`),
     decimal('expected_supply', say`Most coins that the exchange will hold, such as the whole supply`)],
@@ -20,17 +24,18 @@ export const newAsset = {
       hint: say`More decimals allow finer prices and quantities. These leave room for ten times the supply.`,
       fields: [integer('decimals', say`Decimals in the ledger`, decimals)],
       effect: say`The decimals cannot be changed. The asset can be removed until it has a deposit or a market.`,
-      result: () => say`The asset is listed. Give it a market under Markets.`,
+      result: (/** @type {Values} */ listed) => html`${say`The asset is listed. Give it a market under Markets.`} ${isStrict
+        ? [say`Its deposits and withdrawals need two operators until both agree on thresholds.`, ' ', buttons(limits({ asset: listed.symbol }))] : ''}`,
     };
   },
-};
+});
 
 /** @param {{symbol: string, decimals: number}[]} assets */
 export const newMarket = (assets) => ({
   label: say`New market`,
   fields: [asset('base', say`What is traded`, assets, assets.at(-1)?.symbol), asset('quote', say`What it is paid with`, assets),
     decimal('price', say`About its price`)],
-  next(/** @type {Values} */ { base, quote, price }) {
+  async next(/** @type {Values} */ { base, quote, price }) {
     if (base === quote || !(Number(price) > 0)) {
       return say`Choose two different assets, and a price above zero.`;
     }
@@ -40,9 +45,9 @@ export const newMarket = (assets) => ({
       title: say`New market ${base}/${quote}`,
       path: 'admin/markets',
       body: { base, quote, state: 'PRE_OPEN' },
-      hint: say`Empty price limits get safe defaults. They are measured from the first price, and later from the average of the last minute.`,
+      hint: say`The price limits are measured from the first price, and later from the average of the last minute.`,
       fields: [text('symbol', say`Symbol`, `${base}_${quote}`), ...steps(proposal), decimal('reference_price', say`First price`, proposal.reference_price),
-        ...fees(proposal), ...[...protection(), ...SIZES].map(optional)],
+        ...fees(proposal), ...protection(await get('/overview/listing')), ...SIZES.map(optional)],
       warnings: marketWarnings,
       effect: say`Everybody sees the market at once. It can be removed until it has had an order.`,
       result: () => say`The market is listed. It takes orders when you set its state to TRADING.`,

@@ -2,7 +2,7 @@
 
 import { call } from '../api.js';
 import { assetLabel, balance, exact } from '../assets.js';
-import { save, table } from '../controls.js';
+import { save, table, unlessTyping } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { csv } from '../orders.js';
 import { nameOf } from './actions.js';
@@ -80,5 +80,5 @@ export function searchForm(view, query, hint) {
     location.hash = `${view}?${new URLSearchParams(text ? { search: text } : {})}`;
   };
   return html`<form role="search" @submit=${search}><input type="search" name="search" size="56" aria-label=${hint} placeholder=${hint}
-    .value=${query.search ?? ''}><button type="submit">${say`Search`}</button></form>`;
+    ${unlessTyping(query.search ?? '')}><button type="submit">${say`Search`}</button></form>`;
 }

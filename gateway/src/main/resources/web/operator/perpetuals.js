@@ -1,6 +1,5 @@
 // Lists perpetuals, and shows their open interest, insurance funds, index sources and the accounts at risk.
 
-import { newId } from '../api.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, percent } from '../locale.js';
 import { asset, decimal, fees, integer, marketWarnings, ofMarket, optional, steps, text } from './actions.js';
@@ -51,8 +50,8 @@ const actions = (row) => [...ofMarket(row).slice(0, 2),
     effect: say`The terms apply at once. Higher maintenance rates can liquidate open positions.` }];
 
 /** @param {Row} row */
-const payment = (row) => ({ label: say`Pay in or out`, title: row.symbol, path: `admin/perpetuals/${row.symbol}/fund`,
-  body: { idempotency_key: newId() },
+const payment = (row) => ({ label: say`Pay in or out`, title: say`Move money into or out of the insurance fund of ${row.symbol}`,
+  path: `admin/perpetuals/${row.symbol}/fund`,
   fields: [decimal('amount', say`Quantity`, '', row.quote), optional(text('other_user_id', say`User id, or empty for the collected fees`))],
   effect: say`A positive amount goes into the fund. A negative amount goes to the user once a second operator approves it.` });
 

@@ -3,6 +3,12 @@
 /** @type {Record<string, [de: string, zh: string]>} By their English text. */
 export const TEXTS = {
   // Empty panels
+  'No deposit waits for confirmations or a second operator.': [
+    'Keine Einzahlung wartet auf Bestätigungen oder einen zweiten Operator.', '没有等待确认或第二位运营人员的充值。'],
+  'No bank transfer is due. Payments also lists the withdrawals that are held.': [
+    'Keine Überweisung ist fällig. Unter Zahlungen stehen auch die zurückgehaltenen Auszahlungen.', '没有待付的银行转账。被暂缓的提现列在“充提”中。'],
+  'No operator has proposed anything. Payments also lists what has no approval yet.': [
+    'Kein Operator hat etwas vorgeschlagen. Unter Zahlungen steht auch, was noch keine Freigabe hat.', '没有运营人员提出提议。尚无人批准的款项列在“充提”中。'],
   'There is no market yet. List two assets, and then a market for them.': [
     'Es gibt noch keinen Markt. Legen Sie zwei Assets an und dann einen Markt dafür.', '暂无市场。请先添加两种资产，再为它们创建市场。'],
   'No market is in an auction.': ['Kein Markt ist in einer Auktion.', '没有市场处于集合竞价阶段。'],
@@ -16,19 +22,20 @@ export const TEXTS = {
   'This customer has not deposited anything yet.': ['Dieser Kunde hat noch nichts eingezahlt.', '该客户尚未充值。'],
   'No withdrawal waits for an approval or a payment.': [
     'Keine Auszahlung wartet auf eine Freigabe oder Zahlung.', '没有等待审批或支付的提现。'],
-  'No deposit waits for confirmations or an approval.': [
-    'Keine Einzahlung wartet auf Bestätigungen oder eine Freigabe.', '没有等待确认或审批的充值。'],
   'Customers can pay by bank transfer once an asset has a bank account.': [
     'Kunden können überweisen, sobald ein Asset ein Bankkonto hat.', '为资产填写银行账户后，客户即可通过银行转账。'],
-  'No customer waits for a bank transfer.': ['Kein Kunde wartet auf eine Überweisung.', '没有客户在等待银行转账。'],
   'No balance has been corrected. A correction needs two operators.': [
     'Es wurde kein Guthaben korrigiert. Eine Korrektur braucht zwei Operatoren.', '暂无调账记录。调账需要两名运营人员。'],
   'Nothing was traded in this period.': ['In diesem Zeitraum wurde nicht gehandelt.', '该时段没有成交。'],
   'No pair of accounts stands out.': ['Kein Paar von Konten fällt auf.', '未发现异常的账户对。'],
   'No entry was found. Try a shorter text.': [
     'Es wurde kein Eintrag gefunden. Versuchen Sie einen kürzeren Text.', '未找到记录。请尝试更短的关键词。'],
-  'Nothing waits for a second operator.': ['Nichts wartet auf einen zweiten Operator.', '没有等待第二名运营人员处理的事项。'],
   // The frame
+  'This waits for a second operator, and nothing has changed yet.': [
+    'Das wartet auf einen zweiten Operator, und noch ist nichts geändert.', '此操作正在等待第二位运营人员，目前尚未产生任何更改。'],
+  Continue: ['Weiter', '继续'],
+  'This was not sent, because the outcome of an earlier request is not known. Repeat that one first, at the top of the page.': [
+    'Das wurde nicht gesendet, weil der Ausgang eines früheren Auftrags offen ist. Wiederholen Sie zuerst diesen, oben auf der Seite.', '本请求未发送，因为上一个请求的结果尚不明确。请先在页面顶部重试该请求。'],
   Operations: ['Betrieb', '运营后台'], 'Log in as an operator': ['Als Operator anmelden', '运营人员登录'], Name: ['Name', '名称'],
   Password: ['Passwort', '密码'], Code: ['Code', '验证码'], 'Log in': ['Anmelden', '登录'], 'Log out': ['Abmelden', '退出'],
   'Name or password is wrong.': ['Name oder Passwort ist falsch.', '名称或密码错误。'],
@@ -46,9 +53,8 @@ export const TEXTS = {
     'Das Ergebnis ist unbekannt. Sehen Sie im Audit-Log nach, bevor Sie dies wiederholen.',
     '结果未知。重试前请先查看审计日志。'],
   'The audit log records this under your name.': ['Das Audit-Log hält dies unter Ihrem Namen fest.', '此操作将以您的名义记入审计日志。'],
-  'This waits for a second operator.': ['Dies wartet auf einen zweiten Operator.', '正在等待第二位运营人员批准。'],
   'Done.': ['Erledigt.', '已完成。'], Close: ['Schließen', '关闭'], Cancel: ['Abbrechen', '取消'],
-  Propose: ['Vorschlagen', '生成建议'], Review: ['Prüfen', '核对'], Back: ['Zurück', '返回'], Confirm: ['Bestätigen', '确认'],
+  Review: ['Prüfen', '核对'], Back: ['Zurück', '返回'], Confirm: ['Bestätigen', '确认'],
   'Nothing to show at the moment.': ['Zurzeit gibt es hier nichts.', '目前没有记录。'], Actions: ['Aktionen', '操作'], Older: ['Ältere', '更早'], Later: ['Spätere', '更晚'],
   'Only the first {0} are shown.': ['Nur die ersten {0} werden gezeigt.', '仅显示前 {0} 条。'],
   'Only the newest {0} are shown.': ['Nur die neuesten {0} werden gezeigt.', '仅显示最新的 {0} 条。'],
@@ -85,6 +91,13 @@ export const TEXTS = {
   'Your password alone will be enough to log in.': ['Zur Anmeldung genügt dann Ihr Passwort.', '此后仅凭密码即可登录。'],
 
   // Markets and assets
+  'A limit cannot be removed once it is set. Enter a higher amount instead.': [
+    'Ein gesetztes Limit lässt sich nicht entfernen. Geben Sie stattdessen einen höheren Betrag ein.', '限额设置后无法删除。请改为输入更高的金额。'],
+  'Its deposits and withdrawals need two operators until both agree on thresholds.': [
+    'Seine Ein- und Auszahlungen brauchen zwei Operatoren, bis beide Schwellen vereinbaren.', '在两位运营人员商定阈值之前，该资产的充值和提现均需两人批准。'],
+  'The price limits are measured from the first price, and later from the average of the last minute.': [
+    'Die Preisgrenzen gelten ab dem ersten Preis, später ab dem Durchschnitt der letzten Minute.', '价格限制起初以初始价格为基准，之后以最近一分钟的均价为基准。'],
+  'every credit by hand': ['jede Gutschrift von Hand', '每笔手动入账'],
   Markets: ['Märkte', '市场'], Market: ['Markt', '市场'], Maker: ['Maker', '挂单'], Taker: ['Taker', '吃单'],
   'Price step': ['Preisschritt', '价格步长'], 'Quantity step': ['Mengenschritt', '数量步长'], Quantity: ['Menge', '数量'],
   Value: ['Wert', '金额'], '{0} to {1}': ['{0} bis {1}', '{0} 至 {1}'], '{0} or more': ['ab {0}', '{0} 起'],
@@ -166,9 +179,6 @@ export const TEXTS = {
   'Choose two different assets, and a price above zero.': [
     'Wählen Sie zwei verschiedene Assets und einen Preis über null.',
     '请选择两种不同的资产，并输入大于零的价格。'],
-  'Empty price limits get safe defaults. They are measured from the first price, and later from the average of the last minute.': [
-    'Leere Preisgrenzen erhalten sichere Standardwerte. Sie zählen vom ersten Preis, später vom Durchschnitt der letzten Minute.',
-    '价格限制留空则使用安全的默认值。它们先以初始价格为基准，之后以最近一分钟的均价为基准。'],
   Symbol: ['Symbol', '代码'], 'First price': ['Erster Preis', '初始价格'],
   'Everybody sees the market at once. It can be removed until it has had an order.': [
     'Alle sehen den Markt sofort. Er lässt sich bis zur ersten Order entfernen.',
@@ -240,6 +250,9 @@ export const TEXTS = {
     '该用户可以重新登录、交易和提现。'],
 
   // Payments
+  'Pay collected fees': ['Eingenommene Gebühren auszahlen', '支付已收手续费'],
+  'waits for a second operator': ['wartet auf einen zweiten Operator', '等待第二位运营人员'],
+  'This withdrawal has ended already: {0}.': ['Diese Auszahlung ist bereits beendet: {0}.', '该提现已经结束：{0}。'],
   Payments: ['Zahlungen', '充提'], 'Withdrawals are paused': ['Auszahlungen sind angehalten', '提现已暂停'],
   Since: ['Seit', '开始时间'], 'End the pause': ['Fortsetzen', '恢复提现'],
   'Confirm only after you have compared the withdrawals since the restore with the wallets.': [
@@ -332,6 +345,17 @@ export const TEXTS = {
     'Das ist ein Grund hinzusehen, kein Beweis für Scheinhandel.',
     '这是核查的理由，并非对敲交易的证据。'],
   // Proposals
+  'Reject the withdrawal {0}': ['Auszahlung {0} ablehnen', '拒绝提现 {0}'],
+  'the customer’s account': ['Konto des Kunden', '客户账户'],
+  'the withdrawal': ['die Auszahlung', '该笔提现'],
+  'outside the exchange': ['außerhalb der Börse', '交易所外部'],
+  'the collected fees': ['eingenommene Gebühren', '已收手续费'],
+  'the insurance fund': ['Versicherungsfonds', '保险基金'],
+  'Of which fee': ['Davon Gebühr', '其中手续费'],
+  'Taken from': ['Herkunft', '来源'],
+  'Goes to': ['Ziel', '去向'],
+  Memo: ['Memo', '备注标签'],
+  'Text of the payment': ['Verwendungszweck', '汇款附言'],
   Proposals: ['Vorschläge', '提议'],
   'Strict controls': ['Strenge Kontrollen', '严格管控'],
   on: ['ein', '已开启'],
@@ -350,6 +374,40 @@ export const TEXTS = {
     'Bei strengen Kontrollen braucht jede Lockerung einen zweiten Operator oder eine Frist von 24 Stunden.',
     '在严格管控下，放宽任何管控都需要第二名运营人员同意或等待 24 小时。'],
   // Today's work, banks and the audit log
+  'First steps': ['Erste Schritte', '新手指引'],
+  Step: ['Schritt', '步骤'],
+  Note: ['Hinweis', '说明'],
+  done: ['erledigt', '已完成'],
+  'Add a second operator': ['Zweiten Operator anlegen', '添加第二位运营人员'],
+  'Money moves only when two operators agree. The second one approves under Proposals what the first one has sent.': [
+    'Geld bewegt sich nur, wenn zwei Operatoren zustimmen. Der zweite gibt unter Vorschläge frei, was der erste gesendet hat.', '资金变动需两位运营人员同意。第二位在“提议”中批准第一位提交的请求。'],
+  'List two assets': ['Zwei Assets anlegen', '添加两种资产'],
+  'Begin with the currency in which prices are quoted.': [
+    'Beginnen Sie mit der Währung, in der die Preise angegeben werden.', '请先添加计价货币。'],
+  'Agree on thresholds': ['Schwellen vereinbaren', '商定阈值'],
+  'Under Limits, choose up to which amounts one operator is enough. The second operator approves them.': [
+    'Wählen Sie unter Limits, bis zu welchen Beträgen ein Operator genügt. Der zweite Operator gibt sie frei.', '在“限额”中设置一位运营人员即可处理的金额上限，再由第二位运营人员批准。'],
+  'Connect a bank account or a wallet': ['Bankkonto oder Wallet anbinden', '接入银行账户或钱包'],
+  'The second operator approves a new bank account.': ['Ein neues Bankkonto gibt der zweite Operator frei.', '新的银行账户需由第二位运营人员批准。'],
+  'List a market': ['Markt anlegen', '创建市场'],
+  'It takes orders when you set its state to TRADING.': [
+    'Er nimmt Orders an, sobald Sie seinen Zustand auf Handel setzen.', '将其状态设为“交易中”后即可接受委托。'],
+  'Credit {0} {1} to {2}': ['{0} {1} für {2} gutschreiben', '向 {2} 入账 {0} {1}'],
+  'Waiting for a second operator: {0}.': ['Auf einen zweiten Operator warten: {0}.', '等待第二位运营人员：{0}。'],
+  'The list says what has become of the others.': ['Die Liste zeigt, was aus den anderen geworden ist.', '其余记录的结果见列表。'],
+  Delisting: ['Delisting', '下架'],
+  'Share a deficit': ['Defizit umlegen', '分摊亏空'],
+  'Settle a withdrawal': ['Auszahlung abschließen', '结算提现'],
+  'Reject a withdrawal': ['Auszahlung ablehnen', '拒绝提现'],
+  'Cancel a withdrawal': ['Auszahlung stornieren', '取消提现'],
+  'withdrawal {0}': ['Auszahlung {0}', '提现 {0}'],
+  'Block trading': ['Handel sperren', '禁止交易'],
+  'Turn strict controls on': ['Strenge Kontrollen einschalten', '开启严格管控'],
+  'Turn strict controls off': ['Strenge Kontrollen ausschalten', '关闭严格管控'],
+  'Allow only reducing orders': ['Nur reduzierende Orders erlauben', '仅允许减仓委托'],
+  'Allow all orders again': ['Wieder alle Orders erlauben', '恢复允许所有委托'],
+  'Pay out of an insurance fund': ['Aus einem Versicherungsfonds auszahlen', '从保险基金转出'],
+  'Pay into an insurance fund': ['In einen Versicherungsfonds einzahlen', '向保险基金转入'],
   'Orders gather without trading, until you open or close the market.': [
     'Orders werden ohne Handel gesammelt, bis Sie den Markt öffnen oder schließen.',
     '委托只汇集不成交，直到您开市或收市。'],
@@ -551,8 +609,6 @@ export const TEXTS = {
   'Problems of perpetuals': ['Probleme bei Perpetuals', '永续合约问题'],
   'yes': ['ja', '是'],
   'no': ['nein', '否'],
-  'pay {0} out of the fund': ['{0} aus dem Fonds auszahlen', '从基金支付 {0}'],
-  'pay {0} into the fund': ['{0} in den Fonds einzahlen', '向基金存入 {0}'],
   'Unblock {0}': ['{0} entsperren', '解除冻结 {0}'],
   'Margin calls: {0}': ['Margin Calls: {0}', '追加保证金通知：{0}'],
   'Index sources': ['Indexquellen', '指数来源'],
@@ -583,7 +639,6 @@ export const TEXTS = {
   'Change the verification level {0}': ['Die Verifizierungsstufe {0} ändern', '更改认证等级 {0}'],
   'Change a limit of the verification level {0}': ['Ein Limit der Verifizierungsstufe {0} ändern', '更改认证等级 {0} 的限额'],
   'Approve the withdrawal {0}': ['Die Auszahlung {0} freigeben', '批准提现 {0}'],
-  'End the withdrawal {0}': ['Die Auszahlung {0} beenden', '结束提现 {0}'],
   'Resume withdrawals': ['Auszahlungen fortsetzen', '恢复提现'],
   'Change the withdrawal limits of {0}': ['Die Auszahlungslimits von {0} ändern', '更改 {0} 的提现限额'],
   'Change the bank account of {0}': ['Das Bankkonto von {0} ändern', '更改 {0} 的银行账户'],

@@ -21,7 +21,8 @@ export const VIEWS = {
   today,
   markets: { title: say`Markets`, read: () => Promise.all([get('markets'), get('/overview/fees'), get('assets')]), draw: markets },
   perpetuals,
-  assets: { title: say`Assets`, read: () => Promise.all([get('assets'), get('admin/withdrawal-limits'), get('admin/banks')]), draw: assets },
+  assets: { title: say`Assets`, read: () => Promise.all([get('assets'), get('admin/withdrawal-limits'), get('admin/banks'), get('admin/controls')]),
+    draw: assets },
   users: customers,
   payments,
   bank,
@@ -94,11 +95,12 @@ function markets([rows, tiers, allAssets]) {
   ];
 }
 
-function assets([rows, allLimits, banks]) {
+function assets([rows, allLimits, banks, { is_strict: isStrict }]) {
   return panel(say`Assets`, rows.map((row) => ({ ...row, asset: row.symbol, ...allLimits.find((each) => each.asset === row.symbol) })), {
     Asset: assetCell, Decimals: (row) => row.decimals, 'Withdrawals of a user in 24 hours': (row) => number(row.per_day),
-    'Two approvals above': (row) => number(row.approval_above), 'Deposits: two operators above': (row) => number(row.deposit_approval_above),
-    Actions: (row) => buttons(limits(row), bankAccount(banks.find((each) => each.asset === row.asset) ?? row), removal('assets', row.asset)) }, buttons(newAsset), (row) => row.asset);
+    'Two approvals above': (row) => number(row.approval_above),
+    'Deposits: two operators above': (row) => (isStrict && !row.deposit_approval_above ? say`every credit by hand` : number(row.deposit_approval_above)),
+    Actions: (row) => buttons(limits(row), bankAccount(banks.find((each) => each.asset === row.asset) ?? row), removal('assets', row.asset)) }, buttons(newAsset(isStrict)), (row) => row.asset);
 }
 
 function operators(rows) {

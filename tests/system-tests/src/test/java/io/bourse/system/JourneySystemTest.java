@@ -121,7 +121,13 @@ final class JourneySystemTest {
         operator.fill("main", "username", "admin", "password", OperatorPage.password(exchange));
         operator.page.keyboard().press("Enter");
         assertThat(operator.page.locator("h1")).hasText(BRAND + " " + operator.translated("Operations"));
-        operator.press("nav", operator.translated("Assets"));
+        operator.press(operator.panel("First steps"), operator.translated("Add a second operator"));
+        assertThat(operator.page.locator("main")).containsText("bourse operator");
+        exchange.operators();
+        operator.press("nav", operator.translated("Today"));
+        assertThat(operator.cells("First steps", "State").first()).hasText(operator.translated("done"));
+        operator.inspect("operator-first-steps");
+        operator.press(operator.panel("First steps"), operator.translated("List two assets"));
         for (final String symbol : List.of("ETH", "GOLD", "TYPO")) {
             operator.press("main", operator.translated("New asset"));
             operator.send("symbol", symbol, "chain_decimals", "18", "expected_supply", operator.number("120000000"));

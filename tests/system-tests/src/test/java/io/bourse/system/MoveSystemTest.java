@@ -330,7 +330,7 @@ final class MoveSystemTest {
         operator.inspect("operator-audit");
         operator.fill("main", "search", "sepa-77");
         operator.page.keyboard().press("Enter");
-        assertThat(operator.cells("Audit log", "Action")).hasText(new String[] {operator.translated("Withdrawal")});
+        assertThat(operator.cells("Audit log", "Action")).hasText(new String[] {operator.translated("Settle a withdrawal")});
     }
 
     private static String order(final RestClient user, final String side, final String price, final String quantity) {

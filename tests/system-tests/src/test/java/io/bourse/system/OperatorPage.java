@@ -50,7 +50,7 @@ final class OperatorPage {
         return page.locator("tbody tr", new Page.LocatorOptions().setHasText(text));
     }
 
-    /** Carries out the action of a button, which must succeed. */
+    /** Carries out the action of a button, which must succeed or become a proposal. */
     static void act(final Locator place, final String button, final String... namesAndValues) {
         review(place, button, namesAndValues);
         confirm(place.page());
@@ -80,8 +80,20 @@ final class OperatorPage {
 
     static void confirm(final Page page) {
         page.locator("button:text-is('Confirm')").click();
-        assertThat(page.locator("dialog")).containsText("Close");
-        page.locator("dialog button").click();
+        assertThat(page.locator("dialog [role=status]")).isVisible();
+        close(page);
+    }
+
+    /** Confirms an action that must become a proposal. */
+    static void propose(final Page page) {
+        page.locator("button:text-is('Confirm')").click();
+        assertThat(page.locator("dialog [role=status]")).containsText("This waits for a second operator");
+        assertThat(page.locator("dialog .problem")).isEmpty();
+        close(page);
+    }
+
+    private static void close(final Page page) {
+        page.locator("dialog button:text-is('Close')").click();
         assertThat(page.locator("dialog")).hasCount(0);
     }
 }

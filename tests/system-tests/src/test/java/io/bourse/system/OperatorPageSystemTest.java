@@ -4,24 +4,19 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.RequestOptions;
-import io.bourse.accounts.data.Command;
-import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Response;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
-import io.bourse.deploy.config.TargetOption;
-import io.bourse.deploy.servers.RunFile;
-import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 import java.io.IOException;
@@ -32,12 +27,12 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.bourse.system.BackOfficeCases.saveAddress;
 import static io.bourse.system.OperatorPage.act;
 import static io.bourse.system.OperatorPage.open;
 import static io.bourse.system.OperatorPage.panel;
@@ -85,11 +80,11 @@ final class OperatorPageSystemTest {
         }
     }
 
-    /** The browser itself logs the responses that ask for a log-in, a code or a second operator. */
+    /** The browser itself logs the responses that ask for a log-in, a code, a second operator or another period. */
     @AfterEach
     void shouldHaveWrittenNothingToTheConsole() {
         assertLinesMatch(Collections.nCopies(proposalCount, ".*status of 409.*"),
-            chromium.closePages().stream().filter(line -> !line.contains("status of 401")).toList());
+            chromium.closePages().stream().filter(line -> !line.matches(".*status of (401|400.*/overview/report).*")).toList());
     }
 
     @Test
@@ -107,6 +102,8 @@ final class OperatorPageSystemTest {
         OperatorPage.confirm(page);
         open(page, "Markets");
         OperatorPage.review(panel(page, "Markets"), "New market", "base", "GOLD", "quote", "USDC", "price", "2,400");
+        assertThat(page.locator("[name=price_range_bps]")).hasValue("5");
+        assertThat(page.locator("[name=price_band_bps]")).hasValue("30");
         OperatorPage.fill(page, "tick_size", "0.05", "step_size", "0.01", "max_quantity", "5000", "max_notional", "1000000");
         OperatorPage.confirm(page);
         OperatorPage.review(row(page, "GOLD_USDC"), "Fees", "maker_fee_ppm", "60", "taker_fee_ppm", "100");
@@ -184,7 +181,7 @@ final class OperatorPageSystemTest {
         act(panel(first, "User walter"), "Correction", "direction", "DEBIT", "asset", "USDC", "quantity", "50", "reason",
             "<i>twice</i>",
             "reference", "ticket-1");
-        final String address = addressWithoutDelay(trader.userId());
+        final String address = saveAddress(exchange, trader, "USDC", "bank-1");
         trader.post("/api/v1/user/withdraw",
             Map.of("asset", "USDC", "quantity", "500", "address_id", address, "idempotency_key", "out")).ok();
 
@@ -212,7 +209,7 @@ final class OperatorPageSystemTest {
         page.navigate(url + "/#user?id=" + trader.userId());
         act(panel(page, "User blake"), "Credit a deposit", "asset", "USDC", "quantity", "90", "reference", "payment-of-blake");
         trader.post("/api/v1/user/withdraw", Map.of("asset", "USDC", "quantity", "50", "address_id",
-            addressWithoutDelay(trader.userId()), "idempotency_key", "out")).ok();
+            saveAddress(exchange, trader, "USDC", "bank-1"), "idempotency_key", "out")).ok();
         act(panel(page, "User blake"), "Block");
 
         open(page, "Payments");
@@ -221,19 +218,19 @@ final class OperatorPageSystemTest {
         for (final int width : List.of(1_440, 390)) {
             page.setViewportSize(width, 900);
             assertThat(withdrawal).containsText("the customer is blocked");
-            assertThat(withdrawal.locator("button")).hasText(new String[]{"Reject"});
+            assertThat(withdrawal.locator("button")).hasText(new String[]{"Record the payment", "Reject"});
             page.screenshot(new Page.ScreenshotOptions().setPath(exchange.data().resolveSibling("blocked-" + width + ".png")));
         }
         act(withdrawal, "Reject", "reason", "blocked");
     }
 
     @Test
-    void shouldDescribeAProposalWithPercentagesVerbsAndAssets() throws IOException {
+    void shouldDescribeAProposalWithPercentagesAndVerbs() throws IOException {
         final Page page = OperatorPage.asAdmin(chromium, exchange);
 
         assertEquals("Taker fee: 5 %", inWords(page, "markets/A_B/fees?taker_fee_ppm=50000", "lines[0].join(': ')"));
         assertEquals("Unblock ada", inWords(page, "users/1/block?blocked=false", "sentence"));
-        assertEquals("pay 10 USDC out of the fund", inWords(page, "perpetuals/BTC_USDC-PERP/fund?amount=-10", "lines[0][1]"));
+        assertEquals("Reject the withdrawal 7", inWords(page, "withdrawals/7?outcome=reject", "sentence"));
     }
 
     @Test
@@ -352,6 +349,13 @@ final class OperatorPageSystemTest {
         Await.until("the end of the key", PATIENCE, () -> exchange.client(viewer).get("/api/v1/admin/audit").status() == 401);
     }
 
+    @Nested
+    final class BackOffice extends BackOfficeCases {
+        BackOffice() {
+            super(chromium, exchange, () -> proposalCount++);
+        }
+    }
+
     private static JsonNode add(final String name, final String role) throws IOException {
         final Path file = exchange.data().resolveSibling(name + ".json");
         exchange.command("operator", "add", name, "--role", role, "--out", file.toString()).ok();
@@ -373,25 +377,12 @@ final class OperatorPageSystemTest {
 
     /** Confirms an action that becomes a proposal, and lets a new operator approve it by a part of its request. */
     private void confirmWithASecondOperator(final Page page, final String name, final String request) throws IOException {
-        page.locator("button:text-is('Confirm')").click();
-        assertThat(page.locator("dialog .problem")).containsText("This is now a proposal");
+        OperatorPage.propose(page);
         proposalCount++;
-        page.keyboard().press("Escape");
         final Page second = OperatorPage.as(chromium, url, name, add(name, "operator").path("password").asString());
         open(second, "Proposals");
         assertAccessible(second);
         act(row(second, request), "Approve");
         second.close();
-    }
-
-    /** Saves an address for USDC at the members, since the gateway would have it wait for a day. */
-    private static String addressWithoutDelay(final String userId) {
-        final int assetId = (int) exchange.database().number("select asset_id from assets where symbol = 'USDC'");
-        try (ClusterOperator members =
-            RunFile.connect(CommandLine.populateCommand(new TargetOption(), "--data=" + exchange.data()))) {
-            return Long.toString(
-                Registry.of(members).execute(new Command.AddAddress(UUID.fromString(userId), assetId, "bank-1", "", 0))
-                    .id());
-        }
     }
 }

@@ -38,7 +38,7 @@ public final class WebPages {
         "operator/empty-states.js", "operator/brackets.js", "operator/charts.js", "operator/requests.js", "operator/stress.js",
         "operator/listing.js", "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js",
         "operator/say.js", "operator/style.css", "operator/translations.js", "operator/views.js", "operator/audit.js",
-        "operator/holds.js",
+        "operator/holds.js", "operator/money.js",
         "operator/bank.js", "operator/bookings.js", "operator/today.js", "operator/perpetuals.js");
 
     /** For documents. Browsers ignore them in scripts and styles, where they would be a tenth of what is sent. */
