@@ -13,7 +13,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 /**
  * An action of a page that changes money, with its own tab and its own customer. {@link PageMoneySystemTest} meets each one with
- * every fault. A new action needs only a row in {@link #open}.
+ * every fault. A new action needs only a row in {@link #open}, or in {@link OperatorsMoney}.
  *
  * @param route  the path below {@code /api/v1} to which the page sends it
  * @param fill   leads to the last button, and is given the number of the round
@@ -111,7 +111,7 @@ record MoneyAction(Page page, String route, IntConsumer fill, LongSupplier ledge
         page.locator("#ticket [name=quantity]").fill("1");
     }
 
-    private static long count(final Customer user, final String target, final String field, final String value) {
+    static long count(final Customer user, final String target, final String field, final String value) {
         final List<String> values = user.get(target).findValuesAsString(field);
         return values.stream().filter(value::equals).count();
     }

@@ -74,6 +74,56 @@ final class PageMoneySystemTest {
     @EnumSource
     void shouldCarryOutAnActionOnceWhateverBecomesOfItsRequest(final Name name) {
         final Trial trial = new Trial(name);
+        meetEveryFault(trial);
+        if (name == Name.AMEND) {
+            // The form of an order that has the wanted terms sends nothing.
+            trial.page.locator(".attempts button").click();
+            assertThat(notices(trial.page)).containsText("Amend order");
+        } else {
+            trial.action.fill().accept(trial.round);
+            trial.press(1);
+            trial.end();
+        }
+        assertEquals(trial.before + 1, trial.action.ledger().getAsLong());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldCarryOutAnOperatorsActionOnceWhateverBecomesOfItsRequest(final OperatorsMoney.Name name) {
+        final Trial trial = new Trial(name);
+        meetEveryFault(trial);
+        trial.page.locator(".attempts button").click();
+        trial.press(1);
+        trial.end();
+    }
+
+    @Test
+    void shouldCarryOutEveryOperatorsActionOnceAcrossARestart() {
+        final List<Trial> trials = Stream.of(OperatorsMoney.Name.values()).map(name -> {
+            final Trial trial = new Trial(name);
+            trial.begin(List.of(LOST_RESPONSE), 1, UNKNOWN);
+            return trial;
+        }).toList();
+        pressAcrossARestart(trials);
+    }
+
+    @Test
+    void shouldNotCreditAnotherReferenceWhileAnOperatorsCreditIsOpen() {
+        final Trial trial = new Trial(OperatorsMoney.Name.CREDIT);
+        trial.begin(List.of(LOST_RESPONSE), 1, UNKNOWN);
+        trial.page.reload();
+        trial.action.fill().accept(trial.round + 1);
+        trial.action.button().click();
+        assertThat(trial.action.problem()).containsText("This was not sent");
+        trial.page.keyboard().press("Escape");
+        trial.page.screenshot(new Page.ScreenshotOptions().setPath(venue.exchange.data().resolveSibling("open-credit.png")));
+        trial.action.fill().accept(trial.round);
+        trial.press(1);
+        trial.end();
+    }
+
+    /** Ends with an open attempt after a reload. */
+    private static void meetEveryFault(final Trial trial) {
         trial.begin(List.of(LOST_RESPONSE), 1, UNKNOWN);
         trial.line.spoil(List.of(unavailable(NO_LEADER), unavailable(STORAGE_LOW)));
         trial.press(1);
@@ -101,16 +151,6 @@ final class PageMoneySystemTest {
         trial.begin(List.of(LOST_RESPONSE), 1, UNKNOWN);
         trial.page.reload();
         assertThat(trial.page.locator(".attempts")).containsText("the outcome is not known yet");
-        if (name == Name.AMEND) {
-            // The form of an order that has the wanted terms sends nothing.
-            trial.page.locator(".attempts button").click();
-            assertThat(notices(trial.page)).containsText("Amend order");
-        } else {
-            trial.action.fill().accept(trial.round);
-            trial.press(1);
-            trial.end();
-        }
-        assertEquals(trial.before + 1, trial.action.ledger().getAsLong());
     }
 
     @Test
@@ -120,6 +160,15 @@ final class PageMoneySystemTest {
         neverArrived.begin(List.of(LOST_REQUEST), 0, UNKNOWN);
         trials.forEach(trial -> trial.begin(List.of(LOST_RESPONSE), 1, UNKNOWN));
 
+        pressAcrossARestart(trials);
+        neverArrived.line.mend();
+        assertThat(neverArrived.action.problem()).containsText(NOT_DONE);
+        assertEquals(0, neverArrived.action.ledger().getAsLong());
+        neverArrived.press(1);
+        neverArrived.end();
+    }
+
+    private static void pressAcrossARestart(final List<Trial> trials) {
         venue.stop();
         trials.forEach(Trial::press);
         venue.start();
@@ -128,11 +177,6 @@ final class PageMoneySystemTest {
             trial.press(1);
             trial.end();
         }
-        neverArrived.line.mend();
-        assertThat(neverArrived.action.problem()).containsText(NOT_DONE);
-        assertEquals(0, neverArrived.action.ledger().getAsLong());
-        neverArrived.press(1);
-        neverArrived.end();
     }
 
     @Test
@@ -196,7 +240,7 @@ final class PageMoneySystemTest {
 
     /** One action in its tab. In each round, it is to be executed exactly once. */
     private static final class Trial {
-        private final Name name;
+        private final Enum<?> name;
         private final MoneyAction action;
         private final Page page;
         private final FaultyLine line;
@@ -204,8 +248,16 @@ final class PageMoneySystemTest {
         private long before;
 
         Trial(final Name name) {
+            this(name, MoneyAction.open(name, venue, perpetual));
+        }
+
+        Trial(final OperatorsMoney.Name name) {
+            this(name, new OperatorsMoney(venue, perpetual).open(name));
+        }
+
+        private Trial(final Enum<?> name, final MoneyAction action) {
             this.name = name;
-            action = MoneyAction.open(name, venue, perpetual);
+            this.action = action;
             page = action.page();
             line = new FaultyLine(page, action.route());
         }
@@ -237,9 +289,14 @@ final class PageMoneySystemTest {
         /** Once lookups work, the page says that the action is done, and offers nothing to repeat. */
         void end() {
             line.mend();
-            assertThat(notices(page)).containsText(action.done());
+            if (name instanceof OperatorsMoney.Name) {
+                assertThat(page.locator("dialog [role=status]")).containsText(action.done());
+                page.keyboard().press("Escape");
+            } else {
+                assertThat(notices(page)).containsText(action.done());
+                assertThat(notices(page)).not().containsText(NOT_DONE);
+            }
             assertThat(page.locator(".attempts p, dialog[open], #problem:not(:empty)")).hasCount(0);
-            assertThat(notices(page)).not().containsText(NOT_DONE);
             assertEquals(before + 1, action.ledger().getAsLong(), name + " after round " + round);
         }
     }
