@@ -101,7 +101,7 @@ public final class ClusterRequests {
 
     /**
      * The same requests, for orders without a session. The members execute a new order, list or replace with the same client ids
-     * and content only once in 60 seconds, see {@link Outcome#isRetry}.
+     * and content only once in 60 seconds, see {@link Outcome#retriedOrderId}.
      */
     public ClusterRequests recognisingRetries() {
         return new ClusterRequests(queue, gatewayId, connected, true);

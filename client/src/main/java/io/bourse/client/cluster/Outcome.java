@@ -8,6 +8,7 @@ import io.bourse.schema.Side;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The outcome of a command as executed by the engine.
@@ -87,9 +88,9 @@ public record Outcome(
             selfTradePrevention);
     }
 
-    /** Whether it was rejected because an earlier attempt was accepted, whose order is the subject. */
-    public boolean isRetry() {
-        return code == ResultCode.DUPLICATE_CLIENT_ORDER_ID && subjectId != 0;
+    /** The order of an earlier attempt, if this one was rejected as its retry. */
+    public OptionalLong retriedOrderId() {
+        return code == ResultCode.DUPLICATE_CLIENT_ORDER_ID && subjectId != 0 ? OptionalLong.of(subjectId) : OptionalLong.empty();
     }
 
     /** The result of a request to replace an order. */

@@ -157,10 +157,10 @@ public final class OrderEntry {
     }
 
     private static Outcome unlessRetry(final Outcome outcome) {
-        if (outcome.isRetry()) {
-            throw AccessCode.ALREADY_RECEIVED.error("This is a retry of the order " + outcome.subjectId() + ", which was " +
+        outcome.retriedOrderId().ifPresent(orderId -> {
+            throw AccessCode.ALREADY_RECEIVED.error("This is a retry of the order " + orderId + ", which was " +
                 "accepted within the last 60 seconds. Query its outcome, or give a new order a new client_order_id.");
-        }
+        });
         return outcome;
     }
 
