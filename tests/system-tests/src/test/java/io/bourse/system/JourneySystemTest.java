@@ -256,7 +256,7 @@ final class JourneySystemTest {
         customer.open("statements");
         assertEquals(
             List.of("asset,opening,deposited,withdrawn,transferred,traded,fees_paid,closing,withdrawal_fees",
-                "ETH,0,0,0,0,30,-0.03,29.97,0", "GOLD,0,2500,-500,0,-1200,0,800,0"), customer.download(".pages"));
+                "ETH,0,0,0,0,30,-0.03,29.97,0", "GOLD,0,2500,-499,0,-1200,-1,800,-1"), customer.download(".pages"));
         customer.inspect("statements");
         exchange.command("reserves").ok();
         for (final String name : List.of("ordersTab", "ownTrades", "fees", "reserves", "security")) {
