@@ -125,7 +125,7 @@ public final class Engine {
         extensions = new Extensions(ledger, dueWork, expiries.alarm,
             new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher,
                 instrumentCommands, new PositionExits(orders, lists, validator, lifecycle, matcher)));
-        state = newState().add(recent, RecordKind.RECENT_ORDER);
+        state = newState().add(new RetryRecords(recent), RecordKind.RECENT_ORDER);
         sampler = new EarlierFormat(rules, stateHash);
     }
 

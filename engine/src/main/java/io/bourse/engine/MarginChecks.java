@@ -121,7 +121,12 @@ class MarginChecks {
     static RejectReason checkList(
         final OrderListType type, final OrderRequest[] requests, final Instrument instrument, final Account account) {
         final RejectReason reason = Exits.check(type, requests, instrument);
-        return reason == null ? margining(instrument).checkExits(account, instrument, type.hasPair() ? 2 : 1) : reason;
+        return reason == null ? checkExits(account, instrument, type.hasPair() ? 2 : 1) : reason;
+    }
+
+    /** Returns why an account may not have so many more exits, or null. */
+    static RejectReason checkExits(final Account account, final Instrument instrument, final int addedCount) {
+        return margining(instrument).checkExits(account, instrument, addedCount);
     }
 
     boolean hasMargin(final Instrument instrument) {

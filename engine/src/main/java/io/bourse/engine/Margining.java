@@ -82,7 +82,7 @@ public interface Margining extends Clearing {
 
     @Override
     default RejectReason checkTerms(final OrderRequest request) {
-        if (!OrderFlags.suit(request)) {
+        if (!OrderFlags.suit(request.flags, OrderType.of(request.orderType), request.trailingDeltaBasisPoints != 0)) {
             return RejectReason.INVALID_ORDER_FLAGS;
         }
         return (request.quoteAmount | request.displayLots) == 0 ? null : RejectReason.NOT_ALLOWED_ON_PERPETUAL;

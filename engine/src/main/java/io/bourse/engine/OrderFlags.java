@@ -39,10 +39,7 @@ public final class OrderFlags {
     }
 
     /** Whether the flags of a request suit its other terms. */
-    static boolean suit(final OrderRequest request) {
-        final int flags = request.flags;
-        final OrderType type = OrderType.of(request.orderType);
-        final boolean isTrailing = request.trailingDeltaBasisPoints != 0;
+    static boolean suit(final int flags, final OrderType type, final boolean isTrailing) {
         final int allowed = type.isStop() ? OF_REQUESTS : OF_REQUESTS & ~OF_STOPS;
         if ((flags & ~allowed) != 0) {
             return false;

@@ -40,7 +40,7 @@ final class PositionExits {
         }
         validator.beginList();
         if (reason == null && addedCount > 0) {
-            reason = ((Margining) instrument.clearing).checkExits(account, instrument, addedCount);
+            reason = MarginChecks.checkExits(account, instrument, addedCount);
         }
         if (reason == null) {
             apply(stop, account, instrument, timestampNs);

@@ -5,13 +5,11 @@ import io.bourse.engine.collection.Hashing;
 import io.bourse.engine.collection.IntrusiveList;
 import io.bourse.engine.collection.Keyed;
 
-import static io.bourse.engine.RecordReader.require;
-
 /**
  * The accepted requests that may be retried, see {@link OrderRequest#mayBeRetry}. None is forgotten before its time, because its
  * retry would be executed. A crowded table rejects new requests instead.
  */
-final class Retries implements StatePart {
+final class Retries {
     /** In place of the key of a request that cannot be a retry. */
     static final long NO_KEY = 0;
     private static final long RETENTION_NS = 60_000_000_000L;
@@ -20,12 +18,12 @@ final class Retries implements StatePart {
     /** More than one, so that the table shrinks after a burst. */
     private static final int DROPS_PER_COMMAND = 2;
 
-    private static final class Entry extends Keyed {
-        private final IntrusiveList.Link<Entry> link = new IntrusiveList.Link<>();
-        private Account account;
-        private long requestKey;
-        private long orderId;
-        private long acceptedNs;
+    static final class Entry extends Keyed {
+        final IntrusiveList.Link<Entry> link = new IntrusiveList.Link<>();
+        Account account;
+        long requestKey;
+        long orderId;
+        long acceptedNs;
         private Entry nextFree;
     }
 
@@ -69,30 +67,12 @@ final class Retries implements StatePart {
         }
     }
 
-    @Override
-    public void write(final RecordKind kind, final StateVisitor visitor) {
-        for (Entry it = byAge.first(); it != null; it = it.link.next()) {
-            visitor.record(RecordKind.RECENT_ORDER);
-            visitor.field("accountId", it.account.accountId);
-            visitor.field("requestKey", it.requestKey);
-            visitor.field("orderId", it.orderId);
-            visitor.field("acceptedNs", it.acceptedNs);
-        }
+    /** The oldest entry, whose link leads to the others, or null. */
+    Entry oldest() {
+        return byAge.first();
     }
 
-    @Override
-    public void read(final RecordKind kind, final RecordReader in) {
-        final Account account = in.nextAccount();
-        final long key = in.next();
-        final long orderId = in.next();
-        final long acceptedNs = in.next();
-        require(key != NO_KEY && orderId > 0 && acceptedNs >= 0 && acceptedNs <= in.timestampNs,
-            "a recent order of accountId=", account.accountId, " is not possible");
-        add(account, key, orderId, acceptedNs);
-    }
-
-    @Override
-    public long recordCount() {
+    int size() {
         return byAge.size();
     }
 
@@ -100,7 +80,7 @@ final class Retries implements StatePart {
         return clock.nowNs - entry.acceptedNs > RETENTION_NS;
     }
 
-    private void add(final Account account, final long key, final long orderId, final long acceptedNs) {
+    void add(final Account account, final long key, final long orderId, final long acceptedNs) {
         final Entry entry = free == null ? new Entry() : free;
         free = entry.nextFree;
         entry.account = account;

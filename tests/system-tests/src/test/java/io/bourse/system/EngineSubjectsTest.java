@@ -26,7 +26,7 @@ final class EngineSubjectsTest {
         /** Names and numbers, which refer to no state. */
         VALUES("""
             AccountBlock AssetTotals BalanceCause CloseReason CommandHeader EngineLimits ExactMath ExchangeKind
-            InstrumentDefinition InstrumentState Labels Limit MassQuoteRequest OrderListType OrderLocation OrderRules
+            InstrumentDefinition InstrumentState Labels Limit MassQuoteRequest OrderFlags OrderListType OrderLocation OrderRules
             OrderStatus OrderType PackedText Pricing Quote RecordKind RejectReason RuleLevel Rules SelfTradePrevention
             StateSource StateVisitor TimeInForce TradingPermission WithdrawalOutcome"""),
         /** The records and tables on which all subjects work, and the interfaces between them. */
@@ -34,7 +34,7 @@ final class EngineSubjectsTest {
             Account Alarm Asset BlockedSession BlockedSessions Clearing ClientOrderId ClientSession CommandResult DayOrders
             DeadManTimers DiskSpaceReports DueTask EngineListener Expiries Exposures Fees FirstNames IdCount Instrument
             InstrumentChange InstrumentRule InstrumentTable Limits Margining Nonces$Nonce Nonces$Window OpenOrders Order
-            OrderDetails OrderFilter OrderFlags OrderIdList OrderIntent OrderListRequest OrderRequest OrderSearch PriceBand
+            OrderDetails OrderFilter OrderIdList OrderIntent OrderListRequest OrderRequest OrderSearch PriceBand
             QuoteSet ReferencePrice Shares StopBook Trade TrailingStops Transfer UsedIds Withdrawal""",
             VALUES),
         /** Balances and their movements. */
@@ -44,8 +44,8 @@ final class EngineSubjectsTest {
         /** Orders and matching. They find accounts in the ledger, and reach balances only through a clearing. */
         ORDERS("""
             Activations Amendments Capacity Exits MarginChecks MassCancels Matcher OrderCommands OrderLifecycle OrderListCommands
-            OrderLists OrderValidator QuoteCommands QuoteSets RequestChecks RequestFingerprint SelfTrades TouchedBooks
-            Trades TriggeredStops UnexpiredOrders""",
+            OrderLists OrderValidator PositionExits QuoteCommands QuoteSets RequestChecks RequestFingerprint Retries SelfTrades
+            TouchedBooks Trades TriggeredStops UnexpiredOrders""",
             VALUES, STATE, MONEY),
         /** The definitions and states of markets. */
         MARKETS("""
@@ -58,7 +58,7 @@ final class EngineSubjectsTest {
         /** The traversal of the state. */
         SNAPSHOTS("""
             BookReader EarlierFormat EarlierRecords EngineState ExtensionRecords HeaderRecord LedgerRecords MarketRecords
-            OrderRecords OrderSample OrderWriter RecordReader Sampling SessionRecords StateHash StatePart
+            OrderRecords OrderSample OrderWriter RecordReader RetryRecords Sampling SessionRecords StateHash StatePart
             TransferRecords""",
             VALUES, STATE, MONEY, ORDERS, SESSIONS),
         /** The public commands and the cycle around them. */
