@@ -50,6 +50,7 @@ import io.bourse.schema.RemoveInstrumentDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.RequestWithdrawalDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
+import io.bourse.schema.SelfTradePreventionSetDecoder;
 import io.bourse.schema.SetAccountSettingsDecoder;
 import io.bourse.schema.SetDeadManTimerDecoder;
 import io.bourse.schema.SetFeeAssetDecoder;
@@ -117,6 +118,8 @@ public final class OracleReplay {
                     final var it = new AccountCreatedDecoder().wrapAndApplyHeader(frame, 0, messageHeader);
                     effect(CommandKind.CREATE_ACCOUNT, 0, it.externalId().high(), it.externalId().low(), it.masterAccountId());
                 }
+                case SelfTradePreventionSetDecoder.TEMPLATE_ID ->
+                    onPrevention(new SelfTradePreventionSetDecoder().wrapAndApplyHeader(frame, 0, messageHeader));
                 case DepositAppliedDecoder.TEMPLATE_ID -> {
                     final var it = new DepositAppliedDecoder().wrapAndApplyHeader(frame, 0, messageHeader);
                     final var id = it.idempotencyId();
@@ -159,6 +162,19 @@ public final class OracleReplay {
             // It was settled at once.
             effect.fields()[effect.fields().length - 1] = 1;
         }
+    }
+
+    /** A production exchange gives a new account its mode in the same command. */
+    private void onPrevention(final SelfTradePreventionSetDecoder it) {
+        if (effect != null) {
+            final long[] created = effect.fields();
+            effect(CommandKind.CREATE_ACCOUNT, 0, created[0], created[1], created[2], it.modeRaw());
+        }
+    }
+
+    /** An order belongs to a session, may be a retry, or neither. Other values mean nothing. */
+    private static long origin(final int value) {
+        return value == 1 || value == 2 ? value : 0;
     }
 
     private void effect(final CommandKind kind, final long accountId, final long... fields) {
@@ -441,7 +457,7 @@ public final class OracleReplay {
         final var id = it.clientOrderId();
         return new long[] {it.instrumentId(), it.sideRaw(), it.orderTypeRaw(), it.timeInForceRaw(), it.priceTicks(),
             it.quantityLots(), it.quoteAmount(), it.stopPriceTicks(), it.trailingDeltaBasisPoints(), it.displayLots(),
-            it.expireTimeNs(), it.selfTradePreventionRaw(), it.sessionId(), it.cancelOnDisconnect() == 1 ? 1 : 0,
+            it.expireTimeNs(), it.selfTradePreventionRaw(), it.sessionId(), origin(it.cancelOnDisconnect()),
             id.word0(), id.word1(), id.word2(), id.word3(), it.minimumLots(), it.pegOffsetLevels(), it.pricingRaw()};
     }
 
@@ -457,7 +473,7 @@ public final class OracleReplay {
                 .add(order.timeInForce()).add(order.selfTradePrevention());
         }
         return fields.add(it.quoteAmount()).add(it.sessionId()).add(it.instrumentId()).add(it.listTypeRaw())
-            .add(it.cancelOnDisconnect() == 1 ? 1 : 0).build().toArray();
+            .add(origin(it.cancelOnDisconnect())).build().toArray();
     }
 
     private long[] massQuote() {
@@ -476,7 +492,7 @@ public final class OracleReplay {
         final var original = it.originalClientOrderId();
         return new long[] {0, 0, it.orderTypeRaw(), it.timeInForceRaw(), it.priceTicks(), it.quantityLots(), it.quoteAmount(),
             it.stopPriceTicks(), it.trailingDeltaBasisPoints(), it.displayLots(), it.expireTimeNs(),
-            it.selfTradePreventionRaw(), it.sessionId(), it.cancelOnDisconnect() == 1 ? 1 : 0,
+            it.selfTradePreventionRaw(), it.sessionId(), origin(it.cancelOnDisconnect()),
             id.word0(), id.word1(), id.word2(), id.word3(), it.minimumLots(), it.pegOffsetLevels(), it.pricingRaw(),
             it.originalOrderId(), original.word0(), original.word1(), original.word2(), original.word3(), it.mode()};
     }

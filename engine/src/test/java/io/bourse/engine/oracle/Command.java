@@ -29,6 +29,8 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
     static final int ORDER_FIELDS = 21;
     static final int ORIGINAL = 21;
     static final int MODE = 26;
+    /** Index of the mode that a CREATE_ACCOUNT from the log of a production exchange also sets. */
+    static final int FIRST_PREVENTION = 3;
     /** Index of the new client order id in an AMEND_AND_RENAME. */
     static final int NEW_ID = 7;
     /** Index of the first rule in a CHANGE_INSTRUMENT. */

@@ -11,6 +11,7 @@ import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.RuleLevel;
+import io.bourse.engine.SelfTradePrevention;
 
 import java.util.Objects;
 
@@ -115,7 +116,7 @@ final class EngineDriver {
             case DECLARE_KIND -> engine.accounts().declareExchangeKind(header, (int) it[0]);
             case WITHDRAW -> engine.accounts().requestWithdrawal(header, (int) it[0], it[1], it[2], it[3], it[4] != 0);
             case FINISH_WITHDRAWAL -> engine.accounts().finishWithdrawal(header, it[0], (int) it[1]);
-            case CREATE_ACCOUNT -> engine.accounts().createAccount(header, it[0], it[1], it[2]);
+            case CREATE_ACCOUNT -> createAccount(it);
             case FEE_ASSET -> engine.accounts().setFeeAsset(header, (int) it[0]);
             case DEFAULT_PREVENTION -> engine.accounts().setSelfTradePrevention(header, (int) it[0]);
             case REMOVE_ASSET -> engine.markets().removeAsset(header, (int) it[0]);
@@ -162,6 +163,18 @@ final class EngineDriver {
             quotes.quotes[i].instrumentId = (int) it[quote + 4];
         }
         return quotes;
+    }
+
+    private void createAccount(final long[] it) {
+        if (it.length <= Command.FIRST_PREVENTION) {
+            engine.accounts().createAccount(header, it[0], it[1], it[2]);
+            return;
+        }
+        engine.accounts().compose(header, funds -> {
+            funds.createAccount(it[0], it[1], it[2]);
+            final SelfTradePrevention mode = SelfTradePrevention.of((int) it[Command.FIRST_PREVENTION]);
+            return funds.setSelfTradePrevention(funds.result().subjectId, mode);
+        });
     }
 
     private OrderRequest fill(final OrderRequest request, final long[] it) {

@@ -248,7 +248,7 @@ final class NaiveEngine {
             case DECLARE_KIND -> transfers.declare(command, result);
             case WITHDRAW -> transfers.withdraw(command, assetCount(), result);
             case FINISH_WITHDRAWAL -> transfers.finish(command, result);
-            case CREATE_ACCOUNT -> definitions.account(command, result);
+            case CREATE_ACCOUNT -> createAccount(command, result);
             case DEFINE_ASSET -> definitions.asset(command, result);
             case DEFINE_INSTRUMENT -> definitions.instrument(command, result);
             case INSTRUMENT_STATE, REFERENCE_PRICE, CHANGE_INSTRUMENT, CHANGE_MAX_PRICE -> markets.execute(command, result);
@@ -275,5 +275,12 @@ final class NaiveEngine {
             case REMOVE_INSTRUMENT -> definitions.removeInstrument(command.field(0), result);
             default -> NaiveLimits.set(this, sessions.gateways.size(), command.intField(0), command.intField(1));
         };
+    }
+
+    private RejectReason createAccount(final Command command, final NaiveResult result) {
+        final RejectReason reason = definitions.account(command, result);
+        return reason != null || command.fields().length <= Command.FIRST_PREVENTION ? reason : accounts.prevention(
+            new Command(CommandKind.DEFAULT_PREVENTION, 0, result.subject, new long[] {command.field(Command.FIRST_PREVENTION)}),
+            result);
     }
 }
