@@ -198,6 +198,27 @@ class ExitsTest {
         assertState(1, 10, 10, 10);
     }
 
+    @Test
+    void shouldSetTheSameExitsAsAMemberThatHasLoadedASnapshot() {
+        assertEquals(hashAfterSettingExits(true), hashAfterSettingExits(false));
+    }
+
+    /** Without a restart, the stop reuses the object of an order that had a client order id. */
+    private static long hashAfterSettingExits(final boolean restarts) {
+        final Desk member = ProposedMarkets.open(RuleLevel.newest());
+        ok(member.transfer(1, 10_000_00));
+        member.trade(1, SHORT, 1, 10, 100_00);
+        final OrderRequest named = request(1, 1, 99_00);
+        named.clientOrderId.set('A', 0, 0, 0);
+        ok(member.order(1, named));
+        ok(member.run(1, it -> member.engine.cancelOrder(it, 0, named.clientOrderId)));
+        if (restarts) {
+            member.restart();
+        }
+        ok(member.run(1, it -> member.perpetuals.setExits(it, 1, 10, 110_00, 97_00)));
+        return member.engine.stateHash();
+    }
+
     private RejectReason setExits(final long seenLots, final long takeProfitTicks, final long stopLossTicks) {
         return desk.run(1, it -> desk.perpetuals.setExits(it, 1, seenLots, takeProfitTicks, stopLossTicks));
     }

@@ -90,6 +90,7 @@ final class PositionExits {
         if (isMissing) {
             final Order order = orders.take();
             order.fill(request, instrument, account, Side.of(request.side), timestampNs);
+            order.content = 0;
             orders.takeDetails(order).fill(request);
             order.details.trigger(ticks, 0);
             matcher.enter(order, 0, order.reservation(order.remainingLots), result);
