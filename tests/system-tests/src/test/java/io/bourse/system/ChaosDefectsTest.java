@@ -48,6 +48,7 @@ final class ChaosDefectsTest {
             "if (trade.tradeId() == 3) { break; } trades.onTrade(trade, eventSequence, timestampNs);");
         plant("engine", "io/bourse/engine/OrderCommands.java",
             "final Order open = orders.get(account, request.clientOrderId);", "final Order open = null;");
+        plant("engine", "io/bourse/engine/Retries.java", "it.requestKey == key", "false");
         final ChaosRun run = run("defects-of-orders", List.of("ps", "m0", "m1", "m2"), "--faults", "1", "--kinds", "redis-flush");
         assertFound(run, "are not dense");
         assertFound(run, "stored 2 times");
