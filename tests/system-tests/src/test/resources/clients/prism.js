@@ -132,6 +132,7 @@ const tests = {
     await api['DELETE /api/v1/sessions/{id}']({ id: session_id }, withToken(await open()));
     await api['DELETE /api/v1/sessions']({}, withToken(await open()));
     const codes = await api['POST /api/v1/user/recovery-codes']({ password: login.password }, withToken(await open()));
+    assert.equal((await api['GET /api/v1/user/recovery-codes']({}, withToken(await open()))).has_recovery_codes, true);
     await api['POST /api/v1/password-reset']({ username: login.username, recovery_code: codes.recovery_codes[0], new_password: login.password });
     await api['POST /api/v1/user/password']({ password: login.password, new_password: 'battery staple' }, withToken(await open()));
 
@@ -202,7 +203,7 @@ await run(tests, Object.keys(plain), [
   [/(POST|DELETE) .*passkeys/, 'needs an authenticator'],
   [/withdraw$|withdrawals.{id}|approvals.{id}/, 'an address may be used after a day'],
   [/admin.(assets|markets)(.{symbol})?$/, 'the tests of other clients know all markets'],
-  [/perpetuals|futures|funding-rates|admin.index/, 'needs a perpetual, and the tests of other clients know all markets'],
+  [/perpetuals|futures|order.close|funding-rates|admin.index/, 'needs a perpetual, and the tests of other clients know all markets'],
   [/bank/, 'needs a bank account'],
   [/admin.networks/, 'needs a chain'],
   [/mail/, 'needs a mail server'],
