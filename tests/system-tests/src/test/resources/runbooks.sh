@@ -373,8 +373,8 @@ fill_disks() { # of two members, to 4 % of free space
   await has_result 'bourse_commands_seconds_count{code="STORAGE_LOW"} > 0'
 }
 
-lock_orders() {
-  sql 'begin; set local role bourse; lock table orders in share mode; select pg_sleep(600)' > "$WORK/lock.log" &
+lock_orders() { # as the owner, who may not end the session of a superuser
+  sql_as bourse postgres-owner-password 'begin; lock table orders in share mode; select pg_sleep(600)' > "$WORK/lock.log" &
 }
 
 falsify_balance() {
