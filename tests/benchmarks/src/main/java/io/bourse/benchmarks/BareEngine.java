@@ -49,6 +49,8 @@ final class BareEngine {
         it.quoteAssetId = QUOTE;
         it.tickQuoteUnits = 1;
         it.lotBaseUnits = 1;
+        // Measure the fees of ordinary markets, although this lot is as coarse as a share.
+        it.hasUnsafeFeesInBase = true;
         it.minQuantityLots = 1;
         it.maxQuantityLots = maxQuantityLots;
         it.maxPriceTicks = maxPriceTicks;
