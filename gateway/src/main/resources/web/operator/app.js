@@ -6,6 +6,7 @@ import { brand, languageChoice, revealCurrentLink } from '../controls.js';
 import { html, nothing, render } from '../lib/lit-html-3.3.3/lit-html.js';
 import { language, time } from '../locale.js';
 import { t } from '../texts.js';
+import { batchResult } from './bank.js';
 import { actionDialog, attemptLines, offerActions } from './confirmation.js';
 import { problemOf } from './money.js';
 import { inWords, say } from './say.js';
@@ -110,7 +111,7 @@ function content({ view }) {
   // A view stays while its filters are being used, so that nobody types into a field that is gone.
   const isRead = shown?.hash === location.hash || shown?.view === view && document.activeElement?.closest('main form');
   return html`<p class="banner" role="status" ?hidden=${!problem}>${problem} ${isRead ? say`This is the state of ${time(shown.readMs)}.` : ''}</p>
-    ${attemptLines()}<main>${isRead ? view.draw(shown.data, shown.query) : html`<p class="empty">${t.loading}</p>`}</main>`;
+    ${attemptLines(batchResult)}<main>${isRead ? view.draw(shown.data, shown.query) : html`<p class="empty">${t.loading}</p>`}</main>`;
 }
 
 function draw() {

@@ -2,7 +2,6 @@
 
 import { newId } from '../api.js';
 import { exact } from '../assets.js';
-import { send } from '../attempts.js';
 import { save } from '../controls.js';
 import { nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { sumOf } from '../numbers.js';
@@ -11,6 +10,7 @@ import { decimal, optional, text } from './actions.js';
 import { drawBookings, readBookings, removal, upload } from './bookings.js';
 import { buttons } from './confirmation.js';
 import { HOLDS, recordPayment } from './holds.js';
+import { execute } from './money.js';
 import { amount, assetCell, code, get, link, panel, status } from './panel.js';
 import { say } from './say.js';
 
@@ -39,9 +39,6 @@ function withCents(quantity, asset) {
 
 /** @type {(asset: string, batch: string) => string} */
 const pathOf = (asset, batch) => `admin/assets/${asset}/bank-batches/${batch}`;
-
-/** @type {(label: string, path: string, body: Row) => Promise<Row>} An export and a settlement of a batch can both be repeated. */
-const post = (label, path, body) => send({ kind: 'setting', subject: path, label, path, body });
 
 /**
  * The bank gets a reference with the id of each withdrawal.
@@ -81,9 +78,11 @@ const saving = (asset, batch, request) => ({ scope: 'CUSTODY', result: saved,
 function exportAction(asset) {
   const batch = `${new Date().toISOString().slice(0, 10)}-${newId().slice(0, 8)}`;
   const label = say`Export withdrawals`;
-  return { label, ...saving(asset, batch, (path, values) => post(label, path, values)),
+  return { label, ...saving(asset, batch, (path, body) => execute({ label, path, body })),
     effect: say`The waiting withdrawals go into a file for your bank, and customers can no longer cancel them.` };
 }
+
+const settled = (/** @type {Row[]} */ rows) => say`Withdrawals settled: ${rows.length}.`;
 
 /** The request names the withdrawals that the dialog has shown. @param {Row} row */
 function settleAction({ asset, batch, withdrawals }) {
@@ -96,14 +95,23 @@ function settleAction({ asset, batch, withdrawals }) {
       ...shown.map((row) => [`${row.withdrawal_id}: ${row.account_holder ?? row.account_number}`, money(row.net_quantity)])],
     effect: say`Confirm only if the payment has been made. The money leaves the account for good.`,
     warnings: () => leftOut(withdrawals.filter((/** @type {Row} */ row) => !row.may_settle)),
-    result: () => say`Withdrawals settled: ${shown.length}.`,
-    send: (/** @type {Row} */ values) => post(title, `${pathOf(asset, batch)}/settlement`,
-      { ...values, withdrawals: shown.map((row) => ({ withdrawal_id: row.withdrawal_id })) }) };
+    result: () => settled(shown),
+    send: (/** @type {Row} */ values) => execute({ label: title, path: `${pathOf(asset, batch)}/settlement`,
+      body: { ...values, withdrawals: shown.map((row) => ({ withdrawal_id: row.withdrawal_id })) } }) };
 }
 
 /** @param {Row} row */
 const batchActions = (row) => buttons(row.count && { label: say`Save again`, ...saving(row.asset, row.batch, get),
   effect: say`Give this file to your bank only if it has not got the first one.` }, settleAction(row));
+
+/**
+ * The repeat of an export or a settlement from the list of open attempts ends as the first press would have.
+ * @param {import('../attempts.js').Request} request @param {Row} response
+ */
+export function batchResult({ path, body }, response) {
+  const [, asset, batch, route] = /^admin\/assets\/([^/]+)\/bank-batches\/([^/]+)\/(.+)$/.exec(path) ?? [];
+  return route === 'settlement' ? settled(body.withdrawals) : route && saved(saveFile(asset, batch, response));
+}
 
 const batchName = (/** @type {Row} */ row) => row.batch ?? say`not exported yet`;
 

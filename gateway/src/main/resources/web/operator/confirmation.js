@@ -31,11 +31,12 @@ export function buttons(...actions) {
     type="button" @click=${() => show({ action, isFilled: !action.fields, values: {} })}>${action.label}</button>`);
 }
 
-/** A request whose outcome is not known stays in sight in every view. */
-export const attemptLines = () => html`<div class="attempts" role="status">${openAttempts().map(({ request }) => html`<p>
+/** A request whose outcome is not known stays in sight in every view. `finish` does what its view does with the response. */
+export const attemptLines = (finish) => html`<div class="attempts" role="status">${openAttempts().map(({ request }) => html`<p>
   <span>${t.stillOpen(request?.label ?? t.earlierRequest)} ${t.safeToRepeat}</span>
-  ${request ? buttons({ label: t.tryAgain, title: request.label, scope: 'READ', effect: t.safeToRepeat, send: () => execute(request),
-    result: (answer) => (answer.status === 'Deposited' ? depositResult(answer, answer) : null) }) : nothing}</p>`)}</div>`;
+  ${request ? buttons({ label: t.tryAgain, title: request.label, scope: 'READ', effect: t.safeToRepeat,
+    send: () => execute(request).then((answer) => ({ ...answer, told: finish(request, answer) })),
+    result: (answer) => (answer.status === 'Deposited' ? depositResult(answer, answer) : answer.told) }) : nothing}</p>`)}</div>`;
 
 function show(next) {
   open = next;

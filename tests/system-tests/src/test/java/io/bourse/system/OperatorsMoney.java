@@ -11,13 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Base64;
 import java.util.Map;
+import java.util.function.IntConsumer;
 
 import static io.bourse.system.MoneyAction.count;
 import static io.bourse.system.OperatorPage.review;
 
 /** The rows of {@link MoneyAction} for the operator's page. Each has its own customer, and its own asset where it needs one. */
 final class OperatorsMoney {
-    enum Name { CREDIT, CORRECTION, FEES, BOOKING, INTO_FUND, OUT_OF_FUND, APPROVE, SETTLE, REJECT }
+    enum Name { CREDIT, CORRECTION, FEES, BOOKING, INTO_FUND, OUT_OF_FUND, APPROVE, SETTLE, REJECT, EXPORT, SETTLE_BATCH }
 
     private static final String ADMIN = "/api/v1/admin/";
     private static final String DONE = "Done.";
@@ -78,6 +79,21 @@ final class OperatorsMoney {
             case APPROVE -> withdrawal("approvals", "Approve", "WAITING");
             case SETTLE -> withdrawal("withdrawals", "Settle", "SETTLED", "transaction_id", "paid");
             case REJECT -> withdrawal("withdrawals", "Reject", "REJECTED", "reason", "wrong");
+            case EXPORT -> {
+                final IntConsumer withdraw = bankWithdrawals();
+                yield new MoneyAction(page, "admin/assets/*/bank-batches/*/payment-file", round -> {
+                    withdraw.accept(round);
+                    review(row("bank", "Holder of " + asset), "Export withdrawals", "file_format", "CSV");
+                }, () -> count(user, "user/withdrawals", "withdrawal_status", "PAYING"), "Withdrawals in the file: 1.");
+            }
+            case SETTLE_BATCH -> {
+                final IntConsumer withdraw = bankWithdrawals();
+                yield new MoneyAction(page, "admin/assets/*/bank-batches/*/settlement", round -> {
+                    withdraw.accept(round);
+                    send(first, "assets/" + asset + "/bank-batches?batch=" + asset + "-" + round);
+                    review(row("bank", asset + "-" + round), "Settle", "transaction_id", "paid");
+                }, () -> count(user, "user/withdrawals", "withdrawal_status", "SETTLED"), "Withdrawals settled: 1.");
+            }
         };
     }
 
@@ -92,6 +108,16 @@ final class OperatorsMoney {
                 Map.of("file", Base64.getUrlEncoder().encodeToString(statement.getBytes(StandardCharsets.UTF_8)))).ok();
             review(row("bank", asset + round), "Credit");
         }, () -> transfers("DEPOSIT"), asset + " credited to");
+    }
+
+    /** Returns what requests the withdrawal of a round, which then waits for its export. */
+    private IntConsumer bankWithdrawals() {
+        send(first, "assets?decimals=2&symbol=" + asset);
+        send(first, "assets/" + asset + "/bank?account_number=1&account_holder=Holder+of+" + asset);
+        send(first, "users/" + userId + "/deposit?quantity=900&reference=first&asset=" + asset);
+        final String address = BackOfficeCases.saveAddress(exchange, user.client(), asset, "NL91ABNA0417164300");
+        return round -> user.post("user/withdraw?asset=%s&address_id=%s&quantity=%d&idempotency_key=%<d"
+            .formatted(asset, address, 20 + round));
     }
 
     private MoneyAction withdrawal(final String route, final String button, final String status, final String... fields) {
