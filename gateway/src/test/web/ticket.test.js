@@ -89,12 +89,10 @@ test('value, average price and fee come from the book', () => {
   assert.equal(estimate(ticket({ price: '', quantity: '4' }), MARKET, BOOK).value, null);
 });
 
-test('a share of the balance is never more than it pays for', () => {
-  assert.equal(shareOf(100, ticket({ price: '150' }), MARKET, '1000.999999', BOOK), 6673n);
-  assert.equal(shareOf(50, ticket({ side: 'SELL' }), MARKET, '1.234567', BOOK), 617n);
-  assert.equal(shareOf(100, ticket({ kind: 'MARKET' }), MARKET, '300', BOOK), 2000n);
-  assert.equal(shareOf(100, ticket({ price: '' }), MARKET, '300', BOOK), null);
-  assert.equal(shareOf(100, ticket({ price: '150' }), MARKET, undefined, BOOK), null);
+test('a share of the largest order is rounded down to its step', () => {
+  assert.equal(shareOf(100, '1000.999999', 3, 1n), 1000999n);
+  assert.equal(shareOf(50, '1.235', 3, 1n), 617n);
+  assert.equal(shareOf(75, '2', 3, 200n), 1400n);
 });
 
 test('take profit and stop close the entry, and one cancels the other', () => {

@@ -77,24 +77,10 @@ export function unitsOf(market) {
   };
 }
 
-/** Returns the tradable quantity for a percentage of the available balance, or null if no price is known. */
-export function shareOf(percent, ticket, market, available, book) {
-  const units = unitsOf(market);
-  if (ticket.side === 'SELL') {
-    const whole = available === undefined ? null : parse(available, decimalsOf(available));
-    return whole === null ? null
-      : rescale(whole * BigInt(percent) / 100n, decimalsOf(available), units.quantityDecimals) / units.step * units.step;
-  }
-  if (available === undefined) {
-    return null;
-  }
-  const amount = rescale(parse(available, decimalsOf(available)) * BigInt(percent) / 100n, decimalsOf(available),
-    units.valueDecimals);
-  const price = orderPrice(ticket, units);
-  if (price) {
-    return amount / price / units.step * units.step;
-  }
-  return ticket.kind === 'MARKET' && book?.levels('asks').length ? affordable(book.levels('asks'), amount, units.step) : null;
+/** Returns a percentage of a decimal, rounded down to a multiple of `step`, which is in units of `decimals`. */
+export function shareOf(percent, whole, decimals, step) {
+  const units = rescale(parse(whole, decimalsOf(whole)), decimalsOf(whole), decimals);
+  return units * BigInt(percent) / 100n / step * step;
 }
 
 /** The price that bounds the value of an order: its limit, else its trigger. */

@@ -5,6 +5,8 @@ import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
 import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
 import { number, percent } from './locale.js';
 import { isPerpetual } from './margin.js';
+import { sumOf } from './numbers.js';
+import { isPriced, largestOrder, preview } from './preview.js';
 import { changed, state } from './state.js';
 import { t } from './texts.js';
 import { canHaveMinimum, canHide, estimate, firstOrder, hasExits, isByAmount, isPegged, KINDS, pricingOf, pricings,
@@ -72,8 +74,8 @@ const inUse = (isUsed) => (isUsed ? html` <b>(${t.inUse})</b>` : nothing);
 /** Leads a new user to the first order: a price, a quantity, the button. */
 function guide() {
   const { ticket, market, book } = state;
-  const isPriced = !KINDS[ticket.kind].hasPrice || ticket.price;
-  const next = !isPriced ? 0 : !ticket.quantity && !ticket.amount ? 1 : 2;
+  const hasItsPrice = !KINDS[ticket.kind].hasPrice || ticket.price;
+  const next = !hasItsPrice ? 0 : !ticket.quantity && !ticket.amount ? 1 : 2;
   const example = firstOrder(market, book);
   const button = `${ticket.side === 'BUY' ? t.buy : t.sell} ${market.base}`;
   return html`<section class="guide" aria-label=${t.guideTitle}>
@@ -118,20 +120,25 @@ function availableBalance() {
   return { asset, available: own.balances.find((balance) => balance.asset === asset)?.available };
 }
 
+let sizing = Promise.resolve();
+
+/** The exchange says how large the order can be. */
 function useShare(share) {
-  const { ticket, market, book } = state;
-  const { available = '0' } = availableBalance();
-  if (isByAmount(ticket)) {
-    const units = BigInt(available.replace('.', '')) * BigInt(share) / 100n;
-    edit({ amount: shortText(units, decimalsOf(available)) });
+  if (state.ticket.side === 'BUY' && !isPriced()) {
+    const { hasPrice, isPair } = KINDS[state.ticket.kind];
+    changed({ problem: { field: hasPrice && !isPair ? 'price' : 'stop', problem: 'missing' } });
     return;
   }
-  const quantity = shareOf(share, ticket, market, available, book);
-  if (quantity === null) {
-    changed({ problem: { field: KINDS[ticket.kind].hasPrice ? 'price' : 'stop', problem: 'missing' } });
-  } else {
-    edit({ quantity: text(quantity, unitsOf(market).quantityDecimals) });
-  }
+  edit({ quantity: '', amount: '' });
+  const { ticket, market } = state;
+  const { quantityDecimals, valueDecimals, step } = unitsOf(market);
+  sizing = act(async () => {
+    const largest = await largestOrder();
+    if (state.ticket === ticket) {
+      edit(isByAmount(ticket) ? { amount: shortText(shareOf(share, largest.max_quote_quantity, valueDecimals, 1n), valueDecimals) }
+        : { quantity: text(shareOf(share, largest.max_quantity, quantityDecimals, step), quantityDecimals) });
+    }
+  });
 }
 
 /** A balance rounded down to the decimals of this market. The table of balances has all digits. */
@@ -154,15 +161,26 @@ function availableFigure() {
   return [t.available, Number(available) ? `${tradable(available, asset)} ${asset}` : deposit];
 }
 
+/** The exchange's cost of a buy with a price, and the fee in it. It is null unless the exchange would lock a fee. */
+function lockedFee() {
+  const { ticket, market } = state;
+  const { value } = estimate(ticket, market, null);
+  const cost = ticket.side === 'BUY' && !KINDS[ticket.kind].isPair && value && preview(true)?.cost;
+  const fee = cost && sumOf([cost, `-${text(value, unitsOf(market).valueDecimals)}`]);
+  return fee > 0 ? { cost, fee } : null;
+}
+
 function figures() {
   const { ticket, book } = state;
   const market = ownMarket();
   const { average, fee, isThin } = estimate(ticket, market, book);
   const units = unitsOf(market);
   const received = ticket.side === 'BUY' ? market.base : market.quote;
+  const locked = lockedFee();
   return review([
     [t.average, average === null ? '–' : `${number(text(average, units.priceDecimals), units.priceDecimals)} ${market.quote}`],
-    [t.fee, fee === null ? percent(Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0)) : `${number(fee)} ${received}`],
+    ...locked ? [[t.fee, `${number(locked.fee)} ${market.quote}`], [t.cost, `${number(locked.cost)} ${market.quote}`]]
+      : [[t.fee, fee === null ? percent(Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0)) : `${number(fee)} ${received}`]],
   ], isThin ? [t.thin] : []);
 }
 
@@ -194,7 +212,7 @@ async function send(event) {
     if (futures?.asksForMargin()) {
       return;
     }
-    await futures?.awaitFigures();
+    await (futures?.awaitFigures() ?? sizing);
     await submit();
     const { problem } = state;
     if (problem?.field) {

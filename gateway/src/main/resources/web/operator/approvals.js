@@ -21,12 +21,25 @@ const userNames = new Map();
 async function readProposals() {
   /** @type {Row[]} */
   const rows = await get('admin/proposals');
-  const unknown = new Set(rows.filter((row) => !row.payment).flatMap((row) => parseRequest(row.proposed_request).userIds).filter((id) => !userNames.has(id)));
+  const unknown = new Set(rows.filter((row) => !row.payment && !row.affected_position).flatMap((row) => parseRequest(row.proposed_request).userIds).filter((id) => !userNames.has(id)));
   for (const id of [...unknown].slice(0, NAMES_PER_REFRESH)) {
     userNames.set(id, await get(`/overview/users/${encodeURIComponent(id)}`).then(nameOf, () => id));
   }
   const present = rows.length ? await readPresentValues() : undefined;
-  return rows.map((row) => ({ ...row, ...requestInWords(row.proposed_request, userNames, present, row.payment) }));
+  return rows.map((row) => ({ ...row, ...proposalInWords(row, present) }));
+}
+
+/** @type {(row: Row, present?: Map<string, Row>) => ReturnType<typeof requestInWords>} */
+function proposalInWords({ proposed_request: request, payment, affected_position: position, deficit }, present) {
+  const names = position ? new Map([[position.user_id, nameOf(position)]]) : userNames;
+  const { sentence, lines } = requestInWords(request, names, present, payment);
+  if (position) {
+    lines.push([say`Position`, number(position.position_quantity)]);
+  }
+  if (deficit) {
+    lines.push([say`Amount`, `${number(deficit)} ${present?.get(`markets/${parseRequest(request).subject}`)?.quote ?? ''}`]);
+  }
+  return { sentence, lines };
 }
 
 /** The settings that a proposal can change, by the beginning of its path. @returns {Promise<Map<string, Row>>} */
@@ -42,7 +55,7 @@ async function readPresentValues() {
 
 /** An operator agrees to a proposal by sending its request again. @param {Row} row */
 export function approvalOf(row) {
-  const { sentence, lines } = row.lines ? row : requestInWords(row.proposed_request, userNames, undefined, row.payment);
+  const { sentence, lines } = row.lines ? row : proposalInWords(row);
   const { method, path } = parseRequest(row.proposed_request);
   const amount = row.payment ? `: ${number(row.payment.quantity)} ${row.payment.asset}` : '';
   return row.may_approve && { label: say`Approve`, title: sentence + amount, lines, method, path: path.replace('/api/v1/', ''),

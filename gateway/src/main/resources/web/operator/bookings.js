@@ -79,7 +79,7 @@ function credit(row) {
   return { label: say`Credit`, scope: 'CUSTODY', title: say`Credit ${exact(quantity, asset)} ${asset} to ${nameOf(row)}`,
     lines: paymentLines({ ...row, is_blocked: row.blocked, paid_from: 'OUTSIDE', paid_to: 'USER', outside: { payer, booking_text: written } }),
     path: `admin/users/${row.user_id}/deposit`, subject: `${asset} ${reference}`, body: { asset, quantity, reference },
-    effect: say`The user can use the money at once. This cannot be undone. Each reference is credited once.`,
+    effect: say`Unless another operator must agree first, the user gets the money now, for good. Each reference is credited once.`,
     result: (/** @type {any} */ response) => depositResult(response, row) };
 }
 

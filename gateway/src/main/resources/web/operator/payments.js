@@ -75,7 +75,7 @@ const linesOf = ({ user, asset, quantity }, from, to, outside) =>
   paymentLines({ ...user, is_blocked: user.blocked, asset, quantity, paid_from: from, paid_to: to, outside });
 
 const approval = (/** @type {Row} */ row) => ({ label: say`Approve`, scope: 'CUSTODY', path: `admin/users/${row.user.user_id}/deposit`,
-  title: say`Approve ${exact(row.quantity, row.asset)} ${row.asset} for ${nameOf(row.user)}`, effect: say`The user can use the money at once. This cannot be undone.`,
+  title: say`Approve ${exact(row.quantity, row.asset)} ${row.asset} for ${nameOf(row.user)}`, effect: say`Unless another operator must agree first, the user gets the money now, for good.`,
   subject: `${row.asset} ${row.reference}`, lines: [...linesOf(row, 'OUTSIDE', 'USER', { network: row.network }), [say`Transaction`, row.transaction_id]],
   body: { asset: row.asset, quantity: row.quantity, reference: row.reference }, result: (/** @type {any} */ response) => depositResult(response, row.user) });
 

@@ -213,9 +213,9 @@ export const TEXTS = {
   Networks: ['Netze', '允许的网络'], all: ['alle', '全部'], Created: ['Erstellt', '创建时间'], Expires: ['Läuft ab', '到期时间'],
   'Logins': ['Anmeldungen', '登录'], 'Credit a deposit': ['Einzahlung gutschreiben', '手动入账'],
   'Reference of the payment': ['Referenz der Zahlung', '付款凭证号'],
-  'The user can use the money at once. This cannot be undone. Each reference is credited once.': [
-    'Der Nutzer kann das Geld sofort verwenden. Das ist endgültig. Jede Referenz wird einmal gutgeschrieben.',
-    '用户可立即使用该资金。此操作无法撤销。每个凭证号只入账一次。'],
+  'Unless another operator must agree first, the user gets the money now, for good. Each reference is credited once.': [
+    'Wenn nicht erst ein weiterer Operator zustimmen muss, erhält der Nutzer das Geld jetzt und endgültig. Jede Referenz wird einmal gutgeschrieben.',
+    '除非需要另一位运营人员先同意，否则资金将立即入账，且无法撤销。每个凭证号只入账一次。'],
   '{0} {1} credited to {2}.': ['{0} {1} an {2} gutgeschrieben.', '已为 {2} 入账 {0} {1}。'],
   'Nothing was moved: this reference credited {0} {1} to {2} before ({3}).': [
     'Nichts gebucht: Diese Referenz hat {2} schon {0} {1} gutgeschrieben ({3}).',
@@ -295,9 +295,9 @@ export const TEXTS = {
   'has left the chain: debit it by a correction': ['nicht mehr auf der Chain: per Korrektur belasten', '已不在链上：请通过调账扣除'],
   'stuck: {0} for over an hour': ['hängt seit über einer Stunde: {0}', '卡住超过一小时：{0}'], Approve: ['Freigeben', '批准'],
   'Approve {0} {1} for {2}': ['{0} {1} für {2} freigeben', '批准 {2} 的 {0} {1}'],
-  'The user can use the money at once. This cannot be undone.': [
-    'Der Nutzer kann das Geld sofort verwenden. Das ist endgültig.',
-    '用户可立即使用该资金。此操作无法撤销。'],
+  'Unless another operator must agree first, the user gets the money now, for good.': [
+    'Wenn nicht erst ein weiterer Operator zustimmen muss, erhält der Nutzer das Geld jetzt und endgültig.',
+    '除非需要另一位运营人员先同意，否则资金将立即入账，且无法撤销。'],
   'A payment that is signed is replaced first, and may still be made.': [
     'Eine signierte Zahlung wird zuerst ersetzt und kann trotzdem noch erfolgen.',
     '已签名的付款会先被替换，仍有可能完成。'],

@@ -40,7 +40,7 @@ export const texts = {
   pricings: { FIXED: 'wie eingegeben', PRIMARY_PEG: 'bester Preis meiner Seite', MARKET_PEG: 'bester Preis der Gegenseite',
     SLIDE: 'zurückgesetzt, falls sie handeln würde' },
   byQuantity: 'Menge eingeben', byAmount: 'Betrag eingeben',
-  available: 'Verfügbar', value: 'Wert', average: 'Mittlerer Preis', fee: 'Gebühr bis zu', feeTitle: 'Gebühr',
+  available: 'Verfügbar', value: 'Wert', cost: 'Kosten bis zu', average: 'Mittlerer Preis', fee: 'Gebühr bis zu', feeTitle: 'Gebühr',
   useShare: (percent) => `${percent} % des Guthabens`,
   thin: 'Im Orderbuch liegt weniger als diese Menge. Der Rest würde verfallen.',
   far: (percent) => `Dieser Preis ist über ${percent} % schlechter als der beste im Orderbuch.`,

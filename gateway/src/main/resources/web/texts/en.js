@@ -38,7 +38,7 @@ export const texts = {
   pricings: { FIXED: 'as entered', PRIMARY_PEG: 'best price of my side', MARKET_PEG: 'best price of the other side',
     SLIDE: 'moved back if it would trade' },
   byQuantity: 'Enter a quantity', byAmount: 'Enter an amount to spend',
-  available: 'Available', value: 'Value', average: 'Average price', fee: 'Fee at most', feeTitle: 'Fee', useShare: (percent) => `${percent} % of the balance`,
+  available: 'Available', value: 'Value', cost: 'Cost at most', average: 'Average price', fee: 'Fee at most', feeTitle: 'Fee', useShare: (percent) => `${percent} % of the balance`,
   thin: 'The book has less than this quantity. The rest would expire.',
   far: (percent) => `This price is more than ${percent} % worse than the best price in the book.`,
   inUse: 'in use', afterEntry: 'after its entry is filled',

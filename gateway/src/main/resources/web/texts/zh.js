@@ -35,7 +35,7 @@ export const texts = {
   pricing: '定价方式', cap: '保护价', pegOffset: '后退档数', minimum: '最小成交量', activation: '激活价格',
   pricings: { FIXED: '按输入价格', PRIMARY_PEG: '本方最优价', MARKET_PEG: '对手方最优价', SLIDE: '会成交时自动退价' },
   byQuantity: '按数量输入', byAmount: '按花费金额输入',
-  available: '可用', value: '金额', average: '平均价格', fee: '手续费最多', feeTitle: '手续费', useShare: (percent) => `使用余额的 ${percent} %`,
+  available: '可用', value: '金额', cost: '最多花费', average: '平均价格', fee: '手续费最多', feeTitle: '手续费', useShare: (percent) => `使用余额的 ${percent} %`,
   thin: '订单簿中的数量不足，其余部分将会过期。',
   far: (percent) => `此价格比订单簿最优价差 ${percent} % 以上。`,
   inUse: '已设置', afterEntry: '主订单成交后生效',

@@ -13,6 +13,7 @@ import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Account;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.SpotPreview;
 import io.bourse.engine.book.Side;
 import io.bourse.schema.AtRiskReplyEncoder;
 import io.bourse.schema.MessageHeaderDecoder;
@@ -109,13 +110,22 @@ final class PerpetualReplies {
 
     void preview(final ClientSession session, final CommandHeader header, final DirectBuffer query) {
         final QueryOrderPreviewDecoder it = new QueryOrderPreviewDecoder().wrapAndApplyHeader(query, 0, queryHeader);
-        final OrderPreview preview = perpetuals.preview(header.accountId, new OrderPreview.Draft(it.instrumentId(),
+        final OrderPreview preview = preview(header.accountId, new OrderPreview.Draft(it.instrumentId(),
             Side.of(it.sideRaw()), it.priceTicks(), it.stopPriceTicks(), it.quantityLots(), it.isReduceOnly() == 1));
         final OrderPreviewReplyEncoder reply = new OrderPreviewReplyEncoder().wrapAndApplyHeader(buffer, 0, replyHeader)
             .correlationId(header.correlationId).maxLots(preview.lotsMax()).cost(preview.cost())
             .liquidationMicroTicks(preview.liquidationMicroTicks())
             .resultCode(preview.refusal() == null ? ResultCode.OK : ResultCode.get(preview.refusal().code()));
         egress.send(session, buffer, reply.limit());
+    }
+
+    private OrderPreview preview(final long accountId, final OrderPreview.Draft draft) {
+        if (!SpotPreview.isSpot(engine.instrument(draft.instrumentId()))) {
+            return perpetuals.preview(accountId, draft);
+        }
+        final SpotPreview it = SpotPreview.of(engine.account(accountId), engine.instrument(draft.instrumentId()), draft.side(),
+            draft.priceTicks(), draft.stopTicks(), draft.lots());
+        return new OrderPreview(it.refusal(), it.lotsMax(), it.cost(), 0);
     }
 
     void atRisk(final ClientSession session, final CommandHeader header) {

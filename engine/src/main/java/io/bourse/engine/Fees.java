@@ -28,7 +28,11 @@ final class Fees {
 
     /** The highest fee of what a buy has still reserved. */
     static long ofReservation(final Order buy) {
-        return fee(buy.locked, lockedRatePpm(buy.account, buy.instrument), 0);
+        return ofReservation(buy.account, buy.instrument, buy.locked);
+    }
+
+    static long ofReservation(final Account account, final Instrument instrument, final long amount) {
+        return fee(amount, lockedRatePpm(account, instrument), 0);
     }
 
     /** The largest amount that a balance covers together with its fee. */

@@ -62,6 +62,7 @@ import io.bourse.gateway.api.rest.OrderResource;
 import io.bourse.gateway.api.rest.OrdersResource;
 import io.bourse.gateway.api.rest.PasskeyResource;
 import io.bourse.gateway.api.rest.PositionResource;
+import io.bourse.gateway.api.rest.PreviewResource;
 import io.bourse.gateway.api.rest.QuoteResource;
 import io.bourse.gateway.api.rest.ReservesResource;
 import io.bourse.gateway.api.rest.SecurityResource;
@@ -303,7 +304,7 @@ public final class Wiring {
             new WalletResource(cluster, catalogue, registry, users, authenticator, custody, isDemo, controls).routes(),
             new ApprovalResource(catalogue, registry, history, readYourWrites).routes(),
             new CorrectionResource(cluster, catalogue, registry, users, overview, readYourWrites).routes(),
-            new ProposalResource(catalogue, registry, overview, readYourWrites, controls, users).routes(),
+            new ProposalResource(catalogue, registry, overview, readYourWrites, controls, users, futures).routes(),
             new OrderResource(cluster, catalogue, storedOrders, orderEntry.recognisingRetries()).routes(),
             new OrderListResource(cluster, catalogue, orderEntry.recognisingRetries()).routes(),
             new OrderBatchResource(cluster, catalogue, orderEntry.recognisingRetries()).routes(),
@@ -314,6 +315,7 @@ public final class Wiring {
             new AssetResource(cluster, catalogue, registry).routes(),
             new AdminResource(cluster, catalogue, registry, consents).routes(),
             new FuturesResource(catalogue, futures, history, readYourWrites, users).routes(),
+            new PreviewResource(catalogue, futures).routes(),
             new PositionResource(cluster, catalogue, futures, orderEntry.recognisingRetries()).routes(),
             new PerpetualAdminResource(cluster, catalogue, futures, users, overview, consents, history, readYourWrites).routes(),
             index.routes(),

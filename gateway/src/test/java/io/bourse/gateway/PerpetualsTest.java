@@ -457,6 +457,9 @@ final class PerpetualsTest {
         };
         ok(post(second, "admin/controls?is_strict=true"));
         try {
+            assertEquals("APPROVAL_NEEDED", admin("close-position?customer_id=" + user.userId()).text("code"));
+            assertEquals(user.userId() + " 10",
+                values(get(second, "admin/proposals").findPath("affected_position"), "user_id", "position_quantity"));
             Stream.of("markets/*/rules?price_range_bps=1", "perpetuals/*/close-position?customer_id=" + user.userId(),
                 "perpetuals/*/position-limit?notional_limit=1&customer_id=" + user.userId(),
                 "perpetuals/*/terms?isolated_only=true&effective_time=" + laterMs, "perpetuals/*/reduce-only?is_reduce_only=true",
@@ -470,6 +473,7 @@ final class PerpetualsTest {
             agreed.accept("controls?is_strict=false");
         }
         assertEquals("APPROVAL_NEEDED", admin("share-deficit").text("code"));
+        assertEquals(List.of("0"), get(second, "admin/proposals").findValuesAsString("deficit"));
         assertEquals("INVALID_STATE", post(second, "admin/perpetuals/" + market + "/share-deficit").text("code"));
     }
 

@@ -63,6 +63,24 @@ class SecondOperatorTest {
     }
 
     @Test
+    void shouldNotOfferToRecordAPaymentWhileItsRejectionWaits() {
+        final Customer user = customer("gus");
+        final String id = withdraw(user, "50");
+        List.of(first, second).forEach(operator -> ok(operator.post(ADMIN + "approvals/" + id, Map.of())));
+        agree("assets/EUR/bank-batches?batch=of-gus");
+        agree("users/" + user.userId() + "/block?blocked=true");
+        final String record = "withdrawals/" + id + "/payment?transaction_id=t";
+        final String reject = "withdrawals/" + id + "?outcome=reject";
+
+        propose(record);
+        assertEquals("true ", verdict(record));
+        propose(reject);
+        assertEquals("false REJECTION_WAITS", verdict(record));
+        assertEquals("true ", verdict(reject));
+        assertEquals("INVALID_STATE", second.post(ADMIN + record, Map.of()).text("code"));
+    }
+
+    @Test
     void shouldShowTheMoneyOfEveryOtherPayment() {
         final String userId = customer("ben").userId();
         final String user = "users/" + userId;
@@ -152,11 +170,19 @@ class SecondOperatorTest {
         return payment(request);
     }
 
+    private static JsonNode proposal(final String request) {
+        return ok(second.get(ADMIN + "proposals")).json().valueStream()
+            .filter(it -> it.path("proposed_request").asString().equals("POST " + ADMIN + request)).findFirst().orElseThrow();
+    }
+
+    private static String verdict(final String request) {
+        final JsonNode it = proposal(request);
+        return it.path("may_approve").asBoolean() + " " + it.path("hold_reason").asString("");
+    }
+
     /** The values that the proposal of a request has about its money, without the id of the user. */
     private static String payment(final String request) {
-        final JsonNode payment = ok(second.get(ADMIN + "proposals")).json().valueStream()
-            .filter(it -> it.path("proposed_request").asString().equals("POST " + ADMIN + request)).findFirst().orElseThrow()
-            .path("payment");
+        final JsonNode payment = proposal(request).path("payment");
         return payment.valueStream().skip(1).map(it -> it.isObject()
             ? it.valueStream().map(JsonNode::asString).collect(Collectors.joining(" ")) : it.asString())
             .collect(Collectors.joining(" "));

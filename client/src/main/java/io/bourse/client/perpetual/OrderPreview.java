@@ -5,7 +5,8 @@ import io.bourse.schema.OrderPreviewReplyDecoder;
 import io.bourse.schema.ResultCode;
 
 /**
- * What the rules of margin say about an order that has not been sent.
+ * What the rules of margin say about an order that has not been sent. In a spot market, the balance decides: the cost is in the
+ * asset that the order pays with, and for a quantity of 0 it is the most that an order can spend before a locked fee.
  *
  * @param code                  why the order or one of its fills would be refused; else OK
  * @param lotsMax               the largest quantity that would pass, with room for a small move of the price

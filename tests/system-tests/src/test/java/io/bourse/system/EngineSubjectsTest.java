@@ -45,7 +45,7 @@ final class EngineSubjectsTest {
         ORDERS("""
             Activations Amendments Capacity Exits MarginChecks MassCancels Matcher OrderCommands OrderLifecycle OrderListCommands
             OrderLists OrderValidator PositionExits QuoteCommands QuoteSets RequestChecks RequestFingerprint Retries SelfTrades
-            TouchedBooks Trades TriggeredStops UnexpiredOrders""",
+            SpotPreview TouchedBooks Trades TriggeredStops UnexpiredOrders""",
             VALUES, STATE, MONEY),
         /** The definitions and states of markets. */
         MARKETS("""

@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.transport.http.HttpErrors;
 import io.bourse.gateway.transport.request.ServerCode;
 import io.bourse.system.FaultyLine.Fault;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -95,6 +97,24 @@ final class PageMoneySystemTest {
         trial.page.locator(".attempts button").click();
         trial.press(1);
         trial.end();
+    }
+
+    @Test
+    void shouldLeaveRoomForALockedFeeInTheLargestBuy() {
+        final RestClient operator = venue.exchange.operator();
+        operator.post("/api/v1/admin/assets?symbol=SHARE&decimals=0", Map.of()).ok();
+        operator.post("/api/v1/admin/markets?symbol=SHARE_USDC&base=SHARE&quote=USDC&tick_size=1&step_size=1" +
+            "&taker_fee_ppm=2000&reference_price=100", Map.of()).ok();
+        final Customer user = venue.customer(perpetual);
+        final Page page = venue.open(user, "SHARE_USDC", TraderPage.options(1280, 800));
+
+        page.locator("#ticket [name=price]").fill("100");
+        page.locator("#ticket .shares").getByText("100 %").click();
+        assertThat(page.locator("#ticket > .sums")).containsText("Fee at most1,994 USDCCost at most998,994 USDC");
+        page.locator("#send").click();
+
+        assertThat(notices(page)).containsText("the order waits in the market");
+        assertEquals("0", user.get("order/preview?market=SHARE_USDC&side=BUY&price=100").path("max_quantity").asString());
     }
 
     @Test

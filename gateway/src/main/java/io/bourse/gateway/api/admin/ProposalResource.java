@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Hold;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message.Clearance;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.gateway.api.rest.Done;
@@ -13,6 +14,7 @@ import io.bourse.gateway.business.custody.Verdict;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
+import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.trading.orders.IdempotencyIds;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.transport.http.HttpCall;
@@ -29,6 +31,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +46,7 @@ public final class ProposalResource {
     private static final String CONTROLS = "/api/v1/admin/controls";
     private static final String PROPOSALS = "/api/v1/admin/proposals";
     private static final int PAYMENTS_MAX = 1_000;
+    private static final Pattern OF_WITHDRAWAL = Pattern.compile("POST /api/v1/admin/withdrawals/(\\d+)(/payment)?\\?.*");
 
     private final Catalogue catalogue;
     private final Overview overview;
@@ -49,19 +54,21 @@ public final class ProposalResource {
     private final Registry registry;
     private final StrictControls controls;
     private final Users users;
+    private final Futures futures;
 
     /** What a proposal is about. */
     enum Kind { REQUEST, DEPOSIT, FEES, CORRECTION, WITHDRAWAL }
 
     public ProposalResource(
         final Catalogue catalogue, final Registry registry, final Overview overview, final ReadYourWrites readYourWrites,
-        final StrictControls controls, final Users users) {
+        final StrictControls controls, final Users users, final Futures futures) {
         this.catalogue = catalogue;
         this.overview = overview;
         this.readYourWrites = readYourWrites;
         this.registry = registry;
         this.controls = controls;
         this.users = users;
+        this.futures = futures;
     }
 
     public List<Route> routes() {
@@ -88,15 +95,33 @@ public final class ProposalResource {
     }
 
     private List<Listed> list() {
-        final ProposedPayments money = new ProposedPayments(catalogue, registry, users);
+        final ProposedPayments money = new ProposedPayments(catalogue, registry, users, futures);
         return Stream.of(requests(), payments(), corrections(), approvals()).flatMap(each -> each)
             .sorted(Comparator.comparingLong(Proposal::timestamp))
-            .map(it -> new Listed(it, money.of(it.proposedRequest()).orElse(null))).toList();
+            .map(it -> new Listed(it, money.of(it.proposedRequest()).orElse(null),
+                money.position(it.proposedRequest()).orElse(null), money.deficit(it.proposedRequest()).orElse(null))).toList();
     }
 
     private Stream<Proposal> requests() {
         return registry.list(Row.Proposal.class, Index.PROPOSAL.path()).stream()
-            .map(it -> proposal(it.proposalId(), Kind.REQUEST, it.request(), it.proposedBy(), it.proposed(), it.due()));
+            .map(it -> proposal(it.proposalId(), Kind.REQUEST, it.request(), it.proposedBy(), it.proposed(), it.due()))
+            .map(this::withClearance);
+    }
+
+    /** No hold stops the rejection of a pending withdrawal, and a block does not stop the record of its payment. */
+    private Proposal withClearance(final Proposal proposal) {
+        final Matcher request = OF_WITHDRAWAL.matcher(proposal.proposedRequest());
+        if (!request.matches()) {
+            return proposal;
+        }
+        final long withdrawalId = Long.parseLong(request.group(1));
+        final Clearance it = registry.clearances(List.of(withdrawalId)).get(withdrawalId);
+        if (it == null) {
+            return proposal.with(false, null);
+        }
+        return request.group(2) == null || it.mayRecord() ? proposal :
+            proposal.with(false,
+                it.holds().stream().filter(hold -> hold != Hold.FROZEN).map(Hold::name).findFirst().orElse(null));
     }
 
     /** A deposit that a wallet has reported is no proposal of an operator. */
@@ -166,7 +191,9 @@ public final class ProposalResource {
             due == null ? null : due.toEpochMilli(), true, null);
     }
 
-    record Listed(@JsonUnwrapped Proposal proposal, @OrMissing ProposedPayments.Payment payment) {
+    record Listed(
+        @JsonUnwrapped Proposal proposal, @OrMissing ProposedPayments.Payment payment,
+        @OrMissing ProposedPayments.AffectedPosition affectedPosition, @OrMissing String deficit) {
     }
 
     record Controls(boolean isStrict) {
@@ -177,7 +204,11 @@ public final class ProposalResource {
         boolean mayApprove, @OrNull String holdReason) {
 
         Proposal heldBy(final String reason) {
-            return new Proposal(proposalId, proposalType, proposedRequest, proposedBy, timestamp, due, reason == null, reason);
+            return with(reason == null, reason);
+        }
+
+        Proposal with(final boolean isAllowed, final String reason) {
+            return new Proposal(proposalId, proposalType, proposedRequest, proposedBy, timestamp, due, isAllowed, reason);
         }
     }
 }

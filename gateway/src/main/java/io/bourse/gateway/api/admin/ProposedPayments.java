@@ -2,9 +2,11 @@ package io.bourse.gateway.api.admin;
 
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
+import io.bourse.client.Instrument;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.catalogue.Catalogue;
+import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.trading.orders.IdempotencyIds;
 import io.bourse.gateway.transport.request.OrMissing;
 import io.bourse.gateway.transport.request.OrNull;
@@ -26,14 +28,16 @@ final class ProposedPayments {
     private final Catalogue catalogue;
     private final Registry registry;
     private final Users users;
+    private final Futures futures;
 
     /** Where money is before or after a payment. */
     enum Place { USER, OUTSIDE, FEES, FUND }
 
-    ProposedPayments(final Catalogue catalogue, final Registry registry, final Users users) {
+    ProposedPayments(final Catalogue catalogue, final Registry registry, final Users users, final Futures futures) {
         this.catalogue = catalogue;
         this.registry = registry;
         this.users = users;
+        this.futures = futures;
     }
 
     /** Empty for a request that moves no money of a customer. */
@@ -57,6 +61,27 @@ final class ProposedPayments {
                 decoded.parameters().containsKey("other_user_id") ? ofFund(subject, field) : Optional.empty();
             default -> Optional.empty();
         };
+    }
+
+    /** Empty unless the request closes a position. */
+    Optional<AffectedPosition> position(final String request) {
+        return perpetual(request, "/close-position").flatMap(market -> {
+            final UUID userId = UUID.fromString(new QueryStringDecoder(request).parameters().get("customer_id").getFirst());
+            return customers.computeIfAbsent(userId, users::user).map(user -> new AffectedPosition(userId.toString(),
+                user.username(), user.blocked(),
+                market.quantityText(futures.account(user.accountId(), false).position(futures.market(market)).holding().lots())));
+        });
+    }
+
+    /** Empty unless the request shares a deficit. */
+    Optional<String> deficit(final String request) {
+        return perpetual(request, "/share-deficit")
+            .map(market -> market.quoteText(Math.max(0, -futures.market(market).mark().fund().equity())));
+    }
+
+    private Optional<Instrument> perpetual(final String request, final String action) {
+        final Matcher path = PATH.matcher(new QueryStringDecoder(request).path());
+        return path.matches() && action.equals(path.group(3)) ? catalogue.find(path.group(2)) : Optional.empty();
     }
 
     private Optional<Payment> ofWithdrawal(final long id, final Place from, final Place to) {
@@ -103,6 +128,9 @@ final class ProposedPayments {
     record Payment(
         String userId, @OrNull String username, boolean isBlocked, String asset, String quantity, String paidFrom, String paidTo,
         @OrMissing Outside outside) {
+    }
+
+    record AffectedPosition(String userId, @OrNull String username, boolean isBlocked, String positionQuantity) {
     }
 
     /** The destination and the state of a withdrawal, or the payer of a booking. */

@@ -5,7 +5,6 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.perpetual.FuturesAccount;
 import io.bourse.client.perpetual.Holding;
-import io.bourse.client.perpetual.OrderPreview;
 import io.bourse.engine.OrderRules;
 import io.bourse.gateway.api.rest.OrderResponses.Entered;
 import io.bourse.gateway.trading.catalogue.Catalogue;
@@ -21,7 +20,6 @@ import io.bourse.gateway.transport.request.Parameters;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.RequestErrors;
-import io.bourse.gateway.transport.request.RequestedOrder;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.MarginAction;
 import io.bourse.schema.ResultCode;
@@ -32,7 +30,6 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -43,7 +40,7 @@ import static io.bourse.gateway.transport.http.Responder.one;
 import static io.bourse.gateway.transport.identity.Access.READ;
 import static io.bourse.gateway.transport.identity.Access.TRADE;
 
-/** Previews, protects and closes positions, and moves their margin. A change may name the state that its sender has seen. */
+/** Protects and closes positions, and moves their margin. A change may name the state that its sender has seen. */
 public final class PositionResource {
     private static final Field MARKET = Field.text("market");
     private static final Field SEEN_QUANTITY = Field.decimal("position_quantity");
@@ -66,8 +63,6 @@ public final class PositionResource {
 
     public List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/futures/preview", READ, one(Preview.class, this::preview), MARKET, Field.text("side"),
-                Field.decimal("price"), Field.decimal("stop_price"), Field.decimal("quantity"), Field.flag("reduce_only")),
             Route.get("/api/v1/futures/exits", READ, many(Exit.class, this::exits)),
             Route.post("/api/v1/futures/exits", TRADE, one(Done.class, this::setExits), MARKET, TAKE_PROFIT, STOP_LOSS,
                 SEEN_QUANTITY),
@@ -75,22 +70,6 @@ public final class PositionResource {
                 SEEN_MARGIN, Route.FIRST_SENT),
             Route.post("/api/v1/order/close", TRADE, one(Entered.class, this::close), MARKET, Field.text("client_order_id"),
                 SEEN_QUANTITY, Route.FIRST_SENT).failing("Failed to Close Position"));
-    }
-
-    private Preview preview(final HttpCall call) {
-        final Instrument market = market(call);
-        final Parameters parameters = call.parameters();
-        final OrderPreview it = futures.requests().preview(call.principal().accountId(), market.instrumentId(),
-            RequestedOrder.side(parameters.required("side")),
-            units(call, "price", TradingCode.INVALID_PRICE, market::parsePrice, 0),
-            units(call, "stop_price", TradingCode.INVALID_STOP_PRICE, market::parsePrice, 0),
-            units(call, "quantity", TradingCode.INVALID_QUANTITY, market::parseQuantity, 0),
-            Boolean.parseBoolean(parameters.text("reduce_only"))).join();
-        final Optional<RequestError> refusal = Optional.of(it.code()).filter(code -> code != ResultCode.OK)
-            .map(RequestErrors::of);
-        return new Preview(market.quantityText(it.lotsMax() - it.lotsMax() % market.quantityStepLots()),
-            market.quoteText(it.cost()), it.liquidationPriceText(market),
-            refusal.map(error -> error.code().name()).orElse(null), refusal.map(RequestError::getMessage).orElse(null));
     }
 
     private List<Exit> exits(final HttpCall call) {
@@ -178,7 +157,7 @@ public final class PositionResource {
             .with(Map.of(field.name(), now));
     }
 
-    private static long units(
+    static long units(
         final HttpCall call, final String name, final ErrorCode code, final ToLongFunction<String> parser, final long missing) {
         final String text = call.parameters().text(name);
         if (text == null) {
@@ -206,9 +185,6 @@ public final class PositionResource {
 
     /** Why an exit covers its quantity. */
     private enum Coverage { POSITION, ALL_FOR_NOW, PART }
-
-    record Preview(String maxQuantity, String cost, String liquidationPrice, @OrMissing String code, @OrMissing String reason) {
-    }
 
     record Exit(
         String market, String orderId, String orderType, String stopPrice, String coveredQuantity, String coverage,

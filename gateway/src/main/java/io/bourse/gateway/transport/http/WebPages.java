@@ -28,7 +28,7 @@ public final class WebPages {
         "account/paging.js", "account/records.js", "account/security.js", "account/start.js", "account/statements.js",
         "account/style.css", "account/wallet.js", "account/withdrawal.js", "account/ledger.js", "account/links.js", "assets.js",
         "margin.js", "futures/data.js", "futures/forms.js", "futures/views.js", "futures/exits.js", "futures/positions.js",
-        "futures/risk.js", "futures/preview.js", "attempts.js", "notices.js",
+        "futures/risk.js", "preview.js", "attempts.js", "notices.js",
         "lib/lightweight-charts-5.4.0.js", "lib/lightweight-charts.LICENSE.txt", "lib/lit-html-3.3.3/lit-html.js",
         "lib/lit-html-3.3.3/directive.js", "lib/lit-html-3.3.3/directive-helpers.js", "lib/lit-html-3.3.3/directives/repeat.js",
         "lib/lit-html.LICENSE.txt", "lib/qrcode-generator-2.0.4.js");
