@@ -51,6 +51,7 @@ class Assets {
         rows.list(Limit.class, Index.LIMIT.path(asset)).forEach(rows::remove);
         rows.list(Row.class, Index.BANK_COLUMNS.path(asset)).forEach(rows::remove);
         rows.list(Row.class, Index.BANK_TERMS.path(asset)).forEach(rows::remove);
+        rows.list(Row.class, Index.POSTAL_ADDRESS.path(asset)).forEach(rows::remove);
         rows.list(Row.LevelLimit.class, Index.LEVEL_LIMIT.path()).stream().filter(each -> each.asset().equals(asset))
             .forEach(rows::remove);
         rows.list(Row.Network.class, Index.NETWORK.path()).stream().filter(each -> each.asset().equals(asset))
