@@ -23,8 +23,9 @@ import static io.bourse.deploy.admin.doctor.Report.Level.WARNING;
 /** The names of an installation, and the way from this host to its members. */
 final class NetworkChecks {
     private static final int RESPONSE_MS_MAX = 2_000;
-    /** A host sends about one "port unreachable" per second. */
-    private static final int UDP_ATTEMPTS = 2;
+    /** A host sends another host about one "port unreachable" per second, for which streams to ended commands compete. */
+    private static final int UDP_ATTEMPTS = 400;
+    private static final int UDP_INTERVAL_MS = 10;
     /** Distance from the control port to a UDP port of the cluster that no process uses. */
     private static final int UNUSED_PORT_OFFSET = 1;
 
@@ -87,22 +88,32 @@ final class NetworkChecks {
     private void checkUdp(final InetSocketAddress unused, final ClusterEndpoints endpoints) {
         final byte[] longest = new byte[MediaDriverSettings.NETWORK_MTU_LENGTH];
         final String fact = "UDP to " + unused.getHostString() + " with " + longest.length + " bytes";
-        String failure = null;
-        for (int i = 0; i < UDP_ATTEMPTS && (i == 0 || failure != null); i++) {
-            try (DatagramSocket socket = new DatagramSocket()) {
-                socket.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, true).connect(unused);
-                socket.setSoTimeout(RESPONSE_MS_MAX);
-                socket.send(new DatagramPacket(longest, longest.length));
-                socket.receive(new DatagramPacket(longest, longest.length));
-            } catch (final PortUnreachableException arrived) {
-                failure = null;
-            } catch (final SocketTimeoutException silence) {
-                failure = "no response; unless ICMP is filtered, open the UDP ports " + endpoints.portBase() + " to "
-                    + endpoints.responsePorts().getLast() + " between all hosts";
-            } catch (final IOException e) {
-                failure = e.getMessage() + "; packets are fragmented unless the MTU is at least 1404, with IPv6 1424";
+        String failure;
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.setOption(ExtendedSocketOptions.IP_DONTFRAGMENT, true).connect(unused);
+            socket.setSoTimeout(UDP_INTERVAL_MS);
+            boolean hasArrived = false;
+            for (int i = 0; i < UDP_ATTEMPTS && !hasArrived; i++) {
+                hasArrived = arrives(socket, longest);
             }
+            failure = hasArrived ? null : "no response; unless ICMP is filtered, open the UDP ports " + endpoints.portBase()
+                + " to " + endpoints.responsePorts().getLast() + " between all hosts";
+        } catch (final IOException e) {
+            failure = e.getMessage() + "; packets are fragmented unless the MTU is at least 1404, with IPv6 1424";
         }
         report.check(failure == null, WARNING, "ports, MTU", fact, failure);
+    }
+
+    /** Sends a packet, and returns whether it or an earlier one has been responded to. */
+    private static boolean arrives(final DatagramSocket socket, final byte[] packet) throws IOException {
+        try {
+            socket.send(new DatagramPacket(packet, packet.length));
+            socket.receive(new DatagramPacket(packet, packet.length));
+            return true;
+        } catch (final PortUnreachableException arrived) {
+            return true;
+        } catch (final SocketTimeoutException silence) {
+            return false;
+        }
     }
 }
