@@ -339,7 +339,7 @@ abstract class OrderRulesCases {
     void shouldRefuseFieldsThatDoNotGoTogether() throws Exception {
         final String market = market();
         final RestClient user = exchange.session();
-        final String before = exchange.operator().get("/api/v1/admin/state").text("state_hash");
+        final String before = awaitQuietState();
         final Object[][] wrong = {
             {"INVALID_ORDER_TYPE", "type", "LIMITED", "price", "1", "quantity", "1"},
             {"INVALID_ORDER_TYPE", "type", "NULL_VAL", "price", "1", "quantity", "1"},
@@ -376,7 +376,21 @@ abstract class OrderRulesCases {
             refused(400, (String) each[0], order(user, market, "BUY", more));
         }
         refused(400, "INVALID_SIDE", user.delete("/api/v1/orders?side=BOTH"));
-        assertEquals(before, exchange.operator().get("/api/v1/admin/state").text("state_hash"));
+        assertEquals(before, stateHash());
+    }
+
+    /** The sessions and gateways of earlier tests end a moment after those tests, and change the shared state. */
+    private static String awaitQuietState() throws Exception {
+        TestExchange.await(() -> {
+            final String earlier = stateHash();
+            Thread.sleep(1_000);
+            return earlier.equals(stateHash());
+        });
+        return stateHash();
+    }
+
+    private static String stateHash() {
+        return exchange.operator().get("/api/v1/admin/state").text("state_hash");
     }
 
     @Test
