@@ -115,7 +115,7 @@ public final class ProposalResource {
             return proposal;
         }
         final long withdrawalId = Long.parseLong(request.group(1));
-        final Clearance it = registry.clearances(List.of(withdrawalId)).get(withdrawalId);
+        final Clearance it = Verdict.clearances(registry, List.of(withdrawalId)).get(withdrawalId);
         if (it == null) {
             return proposal.with(false, null);
         }

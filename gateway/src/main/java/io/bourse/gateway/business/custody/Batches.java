@@ -70,7 +70,8 @@ public final class Batches {
             return List.of();
         }
         final Payer payer = payer(asset);
-        final Map<Long, Clearance> clearances = registry.clearances(payouts.stream().map(Row.Payout::withdrawalId).toList());
+        final Map<Long, Clearance> clearances =
+            Verdict.clearances(registry, payouts.stream().map(Row.Payout::withdrawalId).toList());
         return payouts.stream().filter(it -> clearances.containsKey(it.withdrawalId())).map(it -> {
             final PaymentFile.Payment payment = new PaymentFile.Payment(Long.toString(it.withdrawalId()), it.memo(), it.address(),
                 new BigDecimal(asset.amountText(it.amount() - it.fee())));
@@ -134,7 +135,7 @@ public final class Batches {
     }
 
     private RequestError changed(final List<Long> ids, final Map<Long, PaymentState> states) {
-        final Map<Long, Clearance> clearances = registry.clearances(ids);
+        final Map<Long, Clearance> clearances = Verdict.clearances(registry, ids);
         return AccountCode.BATCH_CHANGED.error(sentences("This request has settled nothing.", ids.stream().flatMap(id ->
             obstacle(states.get(id), clearances.get(id)).map(text -> "Withdrawal " + id + " " + text + ".").stream())));
     }

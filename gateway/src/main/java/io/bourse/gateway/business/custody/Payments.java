@@ -66,7 +66,8 @@ public final class Payments {
 
     /** Settles a withdrawal with the consent of a second operator. What could not be executed does not become a proposal. */
     public void record(final UserRequest call, final Command.RecordPayment payment) {
-        final Clearance clearance = registry.clearances(List.of(payment.withdrawalId())).get(payment.withdrawalId());
+        final Clearance clearance =
+            Verdict.clearances(registry, List.of(payment.withdrawalId())).get(payment.withdrawalId());
         if (clearance == null) {
             throw RequestErrors.of(ResultCode.UNKNOWN_WITHDRAWAL);
         }

@@ -2,8 +2,11 @@ package io.bourse.gateway.business.custody;
 
 import io.bourse.accounts.data.Message.Clearance;
 import io.bourse.gateway.business.bank.PaymentFile;
+import io.bourse.gateway.business.users.RefusedException;
 import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.transport.request.OrNull;
+import io.bourse.gateway.transport.request.ServerCode;
+import io.bourse.schema.ResultCode;
 
 import java.util.List;
 import java.util.Map;
@@ -20,8 +23,18 @@ public record Verdict(@OrNull String holdReason, boolean mayApprove, boolean may
 
     /** Asks the cluster. Nothing may be done with a withdrawal that has ended meanwhile. */
     public static LongFunction<Verdict> ofAll(final Registry registry, final List<Long> withdrawalIds) {
-        final Map<Long, Clearance> clearances = registry.clearances(withdrawalIds);
+        final Map<Long, Clearance> clearances = clearances(registry, withdrawalIds);
         return id -> clearances.containsKey(id) ? of(clearances.get(id)) : ENDED;
+    }
+
+    /** What may be done with those of the withdrawals that are pending, by their ids. */
+    public static Map<Long, Clearance> clearances(final Registry registry, final List<Long> withdrawalIds) {
+        try {
+            return registry.clearances(withdrawalIds);
+        } catch (final RefusedException refused) {
+            throw refused.code() != ResultCode.MALFORMED ? refused
+                : ServerCode.NOT_READY.error("The leader cannot say which withdrawals may be paid. Upgrade the members first.");
+        }
     }
 
     /** Two operators are asked only for what one may not do. */
