@@ -200,7 +200,7 @@ final class ReleasedDataSystemTest {
         }
         running.awaitReady();
         assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
-        stored.assertWhole(running, before);
+        stored.assertWhole(running, stored.withoutClearances(running, before));
 
         interruptUpgrade(running);
         present(running, "cluster", "restart", "--all").ok();

@@ -200,6 +200,14 @@ final class StoredExchange {
         assertEquals(carol.userId(), RestClient.anonymous(exchange.url()).post(API + "/session", LOG_IN).ok().text("user_id"));
     }
 
+    /** Leaves out the lists of open withdrawals, for which a gateway says that the members must be upgraded first. */
+    State withoutClearances(final ExchangeProcess exchange, final State state) {
+        final Map<Request, JsonNode> responses = new LinkedHashMap<>(state.responses);
+        responses.keySet().removeIf(request -> request.path.matches("/admin/.*(withdrawals|approvals|bank-batches).*") &&
+            request.client.at(exchange.url()).get(API + request.path).body().contains("Upgrade the members first"));
+        return new State(responses, state.history);
+    }
+
     /** Checks the rows of orders, trades and withdrawals. */
     void assertHistory(final ExchangeProcess exchange, final State before) {
         awaitStored(exchange);
