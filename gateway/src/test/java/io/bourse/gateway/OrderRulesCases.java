@@ -383,6 +383,7 @@ abstract class OrderRulesCases {
     private static String awaitQuietState() throws Exception {
         TestExchange.await(() -> {
             final String earlier = stateHash();
+            // Nothing announces the last of those ends, so only a second without a change shows it.
             Thread.sleep(1_000);
             return earlier.equals(stateHash());
         });
