@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -234,6 +235,53 @@ class GatewayTest {
             "quantity", "9", "time_in_force", "IOC")));
         assertEquals("5", rest.text("executed_quantity"));
         assertEquals("EXPIRED", rest.text("order_status"));
+    }
+
+    @Test
+    void shouldRefuseFieldsThatDoNotGoTogether() throws Exception {
+        final String market = market();
+        final RestClient user = exchange.session();
+        final String before = exchange.operator().get("/api/v1/admin/state").text("state_hash");
+        final Object[][] wrong = {
+            {"INVALID_ORDER_TYPE", "type", "LIMITED", "price", "1", "quantity", "1"},
+            {"INVALID_ORDER_TYPE", "type", "NULL_VAL", "price", "1", "quantity", "1"},
+            {"INVALID_TIME_IN_FORCE", "price", "1", "quantity", "1", "time_in_force", "GTX"},
+            {"INVALID_TIME_IN_FORCE", "type", "MARKET", "quantity", "1", "time_in_force", "FOK"},
+            {"INVALID_TIME_IN_FORCE", "type", "LIMIT_MAKER", "price", "1", "quantity", "1", "time_in_force", "IOC"},
+            {"INVALID_TIME_IN_FORCE", "type", "STOP_LOSS", "stop_price", "1", "quantity", "1", "time_in_force", "FOK"},
+            {"MISSING_FIELD", "type", "STOP_LOSS", "quantity", "1"},
+            {"MISSING_FIELD", "type", "TAKE_PROFIT_LIMIT", "stop_price", "1", "quantity", "1"},
+            {"MISSING_FIELD", "price", "1", "quantity", "1", "time_in_force", "GTD"},
+            {"UNEXPECTED_FIELD", "price", "1", "quantity", "1", "stop_price", "1"},
+            {"UNEXPECTED_FIELD", "price", "1", "quantity", "1", "trailing_delta", 5},
+            {"UNEXPECTED_FIELD", "price", "1", "quantity", "1", "expire_time", 5},
+            {"UNEXPECTED_FIELD", "price", "1", "quantity", "1", "quote_quantity", "5"},
+            {"UNEXPECTED_FIELD", "type", "STOP_LOSS", "price", "1", "stop_price", "1", "quantity", "1"},
+            {"INVALID_STOP_PRICE", "type", "STOP_LOSS", "trailing_delta", 5, "stop_price", "0", "quantity", "1"},
+            {"INVALID_PRICING", "pricing", "MIDDLE", "price", "1", "quantity", "1"},
+            {"INVALID_PRICING", "pricing", "PRIMARY_PEG", "peg_offset", 4_294_967_296L, "quantity", "1"},
+            {"INVALID_STOP_PRICE", "type", "STOP_LOSS", "stop_price", "0", "quantity", "1"},
+            {"INVALID_STOP_PRICE", "type", "STOP_LOSS", "stop_price", "1.005", "quantity", "1"},
+            {"INVALID_STOP_PRICE", "type", "STOP_LOSS", "stop_price", "100000.01", "quantity", "1"},
+            {"INVALID_TRAILING_DELTA", "type", "STOP_LOSS", "trailing_delta", 0, "quantity", "1"},
+            {"INVALID_TRAILING_DELTA", "type", "STOP_LOSS", "trailing_delta", 10_000, "quantity", "1"},
+            {"INVALID_DISPLAY_QUANTITY", "price", "1", "quantity", "1", "display_quantity", "2"},
+            {"INVALID_DISPLAY_QUANTITY", "price", "1", "quantity", "1", "display_quantity", "0"},
+            {"INVALID_DISPLAY_QUANTITY", "price", "1", "quantity", "1", "display_quantity", "1", "time_in_force", "IOC"},
+            {"INVALID_DISPLAY_QUANTITY", "type", "MARKET", "quantity", "1", "display_quantity", "1"},
+            {"INVALID_EXPIRY", "price", "1", "quantity", "1", "time_in_force", "GTD", "expire_time", Long.MAX_VALUE},
+            {"INVALID_SELF_TRADE_PREVENTION", "price", "1", "quantity", "1", "stp_mode", "NEVER"},
+            {"INVALID_SELF_TRADE_PREVENTION", "type", "MARKET", "quote_quantity", "1", "stp_mode", "DECREMENT"},
+            {"BAD_NUMBER", "price", "1", "quantity", "1", "time_in_force", "GTD", "expire_time", "-1"}};
+        for (final Object[] each : wrong) {
+            final Map<String, Object> order = new HashMap<>(Map.of("market", market, "side", "BUY"));
+            for (int i = 1; i < each.length; i += 2) {
+                order.put((String) each[i], each[i + 1]);
+            }
+            refused(400, (String) each[0], user.post("/api/v1/order", order));
+        }
+        refused(400, "INVALID_SIDE", user.delete("/api/v1/orders?side=BOTH"));
+        assertEquals(before, exchange.operator().get("/api/v1/admin/state").text("state_hash"));
     }
 
     @Test
