@@ -72,16 +72,15 @@ test('what is wrong is said at its field, and nothing is rounded', () => {
   assert.equal(order({ price: '150', quantity: '1e3' }).problem, 'notANumber');
 });
 
-test('value, average price and fee come from the book', () => {
+test('value and average price come from the book', () => {
   const market = estimate(ticket({ kind: 'MARKET', quantity: '4' }), MARKET, BOOK);
   assert.equal(market.value, 15000n * 2000n + 15100n * 2000n);
   assert.equal(market.average, 15050n);
-  assert.equal(market.fee, '0.002');
   assert.equal(market.isThin, false);
   assert.equal(estimate(ticket({ kind: 'MARKET', quantity: '100' }), MARKET, BOOK).isThin, true);
 
   const sale = estimate(ticket({ kind: 'MARKET', side: 'SELL', quantity: '1' }), MARKET, BOOK);
-  assert.equal(sale.fee, '0.0745');
+  assert.equal(sale.value, 14900n * 1000n);
 
   const limit = estimate(ticket({ price: '150.5', quantity: '4' }), MARKET, BOOK);
   assert.equal(limit.now, 2000n);

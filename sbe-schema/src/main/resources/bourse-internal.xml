@@ -1611,7 +1611,7 @@
     <field name="stopLossTicks" id="4" type="int64" description="0 for none; the lowest int64 leaves it as it is"/>
     <field name="instrumentId" id="5" type="int32"/>
   </sbe:message>
-  <sbe:message name="QueryOrderPreview" id="153" description="Asks what an order in a perpetual would cost, and how large it can be">
+  <sbe:message name="QueryOrderPreview" id="153" description="Asks what an order in a spot market or a perpetual would cost, and how large it can be">
     <field name="header" id="1" type="commandHeader"/>
     <field name="priceTicks" id="2" type="int64" description="Limit; 0 for none"/>
     <field name="stopPriceTicks" id="3" type="int64" description="Trigger of a stop; else 0"/>
@@ -1619,12 +1619,15 @@
     <field name="instrumentId" id="5" type="int32"/>
     <field name="side" id="6" type="Side"/>
     <field name="isReduceOnly" id="7" type="uint8"/>
+    <field name="quoteAmount" id="8" type="int64" description="What a market buy in a spot market spends, in place of a quantity; else 0"/>
   </sbe:message>
   <sbe:message name="OrderPreviewReply" id="154">
     <field name="correlationId" id="1" type="int64"/>
     <field name="maxLots" id="2" type="int64"/>
-    <field name="cost" id="3" type="int64" description="The part of the available margin that the order would take"/>
+    <field name="cost" id="3" type="int64" description="The part of the available balance or margin that the order would take"/>
     <field name="liquidationMicroTicks" id="4" type="int64" description="Of the position after the order; 0 for none"/>
     <field name="resultCode" id="5" type="ResultCode" description="Why the order or one of its fills would be refused; else OK"/>
+    <field name="fee" id="6" type="int64" description="Of a spot order, at the higher of the account's two rates"/>
+    <field name="isFeeInQuote" id="7" type="uint8" description="0 if that fee is in the base asset"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -90,8 +90,8 @@ function orderPrice(ticket, units) {
 }
 
 /**
- * Estimates the order against the current book: its `value`, `average` price, immediately filled part (`now`) and maximum `fee`
- * in the received asset. Unknown values are null.
+ * Estimates the order against the current book: its `value`, `average` price and immediately filled part (`now`).
+ * Unknown values are null.
  */
 export function estimate(ticket, market, book) {
   const units = unitsOf(market);
@@ -105,7 +105,7 @@ export function estimate(ticket, market, book) {
     const amount = parse(ticket.amount, units.valueDecimals);
     quantity = amount && affordable(levels, amount, units.step);
   }
-  const nothing = { value: null, average: null, now: null, fee: null, isThin: false };
+  const nothing = { value: null, average: null, now: null, isThin: false };
   if (!quantity) {
     return nothing;
   }
@@ -125,7 +125,6 @@ export function estimate(ticket, market, book) {
     value,
     average: value / counted,
     now: now.quantity,
-    fee: feeOf(market, isBuy ? counted : value, isBuy ? units.quantityDecimals : units.valueDecimals),
     isThin,
   };
 }
@@ -151,12 +150,6 @@ function isReversed(ticket, price) {
   const sign = ticket.side === 'BUY' ? 1 : -1;
   const isOn = (wanted, other) => !Number(other) || !price || Math.sign(other - price) === wanted;
   return KINDS[ticket.kind].isPair ? !isOn(sign, ticket.stop) : hasExits(ticket) && !(isOn(sign, ticket.profit) && isOn(-sign, ticket.loss));
-}
-
-/** Formats the maximum fee in the received asset. */
-function feeOf(market, received, decimals) {
-  const ppm = Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0);
-  return shortText(received * BigInt(ppm), decimals + 6);
 }
 
 /** Suggests a small marketable first order as `{price, quantity}`. Returns null if there are no asks. */

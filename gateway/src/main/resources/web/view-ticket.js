@@ -5,7 +5,6 @@ import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
 import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
 import { number, percent } from './locale.js';
 import { isPerpetual } from './margin.js';
-import { sumOf } from './numbers.js';
 import { isPriced, largestOrder, preview } from './preview.js';
 import { changed, state } from './state.js';
 import { t } from './texts.js';
@@ -161,26 +160,27 @@ function availableFigure() {
   return [t.available, Number(available) ? `${tradable(available, asset)} ${asset}` : deposit];
 }
 
-/** The exchange's cost of a buy with a price, and the fee in it. It is null unless the exchange would lock a fee. */
-function lockedFee() {
-  const { ticket, market } = state;
-  const { value } = estimate(ticket, market, null);
-  const cost = ticket.side === 'BUY' && !KINDS[ticket.kind].isPair && value && preview(true)?.cost;
-  const fee = cost && sumOf([cost, `-${text(value, unitsOf(market).valueDecimals)}`]);
-  return fee > 0 ? { cost, fee } : null;
+/** The fee and the cost as the exchange calculates them. Where the price is open, only the rate is known. */
+function feeLines(market) {
+  const { ticket } = state;
+  const isBuy = ticket.side === 'BUY';
+  const isKnown = isPriced() && (isBuy || pricingOf(ticket) === 'FIXED');
+  const { fee, fee_asset: asset, cost } = isKnown && preview(ticket.kind !== 'MARKET') || {};
+  if (!Number(fee)) {
+    return [[t.fee, percent(Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0))]];
+  }
+  const isCapped = isByAmount(ticket) || KINDS[ticket.kind].hasPrice && !KINDS[ticket.kind].isPair;
+  return [[t.fee, `${number(fee)} ${asset}`], ...isBuy && isCapped && asset === market.quote ? [[t.cost, `${number(cost)} ${asset}`]] : []];
 }
 
 function figures() {
   const { ticket, book } = state;
   const market = ownMarket();
-  const { average, fee, isThin } = estimate(ticket, market, book);
+  const { average, isThin } = estimate(ticket, market, book);
   const units = unitsOf(market);
-  const received = ticket.side === 'BUY' ? market.base : market.quote;
-  const locked = lockedFee();
   return review([
     [t.average, average === null ? '–' : `${number(text(average, units.priceDecimals), units.priceDecimals)} ${market.quote}`],
-    ...locked ? [[t.fee, `${number(locked.fee)} ${market.quote}`], [t.cost, `${number(locked.cost)} ${market.quote}`]]
-      : [[t.fee, fee === null ? percent(Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0)) : `${number(fee)} ${received}`]],
+    ...feeLines(market),
   ], isThin ? [t.thin] : []);
 }
 

@@ -4,6 +4,7 @@ import { call, own } from '../api.js';
 import { decimalsOf } from '../decimals.js';
 import { number } from '../locale.js';
 import { isPerpetual } from '../margin.js';
+import { isPaused } from '../preview.js';
 import { changed, notify, state } from '../state.js';
 import { t } from '../texts.js';
 
@@ -131,14 +132,6 @@ export function follow(stream) {
     stream.subscribe(`mark.${symbol}`, update, load);
   }
 }
-
-/** Requests extend a session, so a page that nobody uses stops asking. Reports still arrive. */
-const UNATTENDED_MS = 5 * 60_000;
-let touchedMs = Date.now();
-for (const kind of ['pointerdown', 'pointermove', 'keydown']) {
-  addEventListener(kind, () => { touchedMs = Date.now(); }, { passive: true });
-}
-export const isPaused = () => Boolean(state.user?.token) && Date.now() - touchedMs > UNATTENDED_MS;
 
 setInterval(() => !document.hidden && !isPaused() && (isOutdated || openPositions().length) && refresh(false), REFRESH_MS);
 refresh();

@@ -6,12 +6,12 @@ import { decimalsOf } from '../decimals.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number, padded, percent } from '../locale.js';
 import { countdown, onStep } from '../margin.js';
-import { largestOrder, preview as previewOfTicket, readPreview } from '../preview.js';
+import { largestOrder, preview, readPreview } from '../preview.js';
 import { state } from '../state.js';
 import { errorText, t } from '../texts.js';
 import { estimate, hasExits, KINDS } from '../ticket.js';
 import { act, edit, ownMarket } from '../trading.js';
-import { isPaused, perpetuals, positionOf, priceText, walletOf } from './data.js';
+import { perpetuals, positionOf, priceText, walletOf } from './data.js';
 import { askLeverage, askMode, askTransfer, askValue, button } from './forms.js';
 import { MODES } from './positions.js';
 import { isStopTooLate } from './risk.js';
@@ -53,8 +53,6 @@ export function ticketFlags() {
 }
 
 /** The request for a share, until the ticket has its quantity. */
-const preview = () => previewOfTicket(isPaused());
-
 let sizing = Promise.resolve();
 
 /** @param {number} share in percent of the largest order, or of the position for a reduce-only order */

@@ -13,6 +13,8 @@ import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Account;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.Instrument;
+import io.bourse.engine.RejectReason;
 import io.bourse.engine.SpotPreview;
 import io.bourse.engine.book.Side;
 import io.bourse.schema.AtRiskReplyEncoder;
@@ -110,22 +112,26 @@ final class PerpetualReplies {
 
     void preview(final ClientSession session, final CommandHeader header, final DirectBuffer query) {
         final QueryOrderPreviewDecoder it = new QueryOrderPreviewDecoder().wrapAndApplyHeader(query, 0, queryHeader);
-        final OrderPreview preview = preview(header.accountId, new OrderPreview.Draft(it.instrumentId(),
-            Side.of(it.sideRaw()), it.priceTicks(), it.stopPriceTicks(), it.quantityLots(), it.isReduceOnly() == 1));
-        final OrderPreviewReplyEncoder reply = new OrderPreviewReplyEncoder().wrapAndApplyHeader(buffer, 0, replyHeader)
-            .correlationId(header.correlationId).maxLots(preview.lotsMax()).cost(preview.cost())
-            .liquidationMicroTicks(preview.liquidationMicroTicks())
-            .resultCode(preview.refusal() == null ? ResultCode.OK : ResultCode.get(preview.refusal().code()));
+        final OrderPreviewReplyEncoder reply =
+            new OrderPreviewReplyEncoder().wrapAndApplyHeader(buffer, 0, replyHeader).correlationId(header.correlationId);
+        final Instrument market = engine.instrument(it.instrumentId());
+        final Side side = Side.of(it.sideRaw());
+        if (SpotPreview.isSpot(market)) {
+            final SpotPreview spot = SpotPreview.of(engine.account(header.accountId), market,
+                new SpotPreview.Draft(side, it.priceTicks(), it.stopPriceTicks(), it.quantityLots(), it.quoteAmount()));
+            reply.maxLots(spot.lotsMax()).cost(spot.cost()).liquidationMicroTicks(0).resultCode(code(spot.refusal()))
+                .fee(spot.fee()).isFeeInQuote(PerpetualEventPublisher.flag(spot.isFeeInQuote()));
+        } else {
+            final OrderPreview margin = perpetuals.preview(header.accountId, new OrderPreview.Draft(it.instrumentId(), side,
+                it.priceTicks(), it.stopPriceTicks(), it.quantityLots(), it.isReduceOnly() == 1));
+            reply.maxLots(margin.lotsMax()).cost(margin.cost()).liquidationMicroTicks(margin.liquidationMicroTicks())
+                .resultCode(code(margin.refusal())).fee(0).isFeeInQuote(PerpetualEventPublisher.flag(true));
+        }
         egress.send(session, buffer, reply.limit());
     }
 
-    private OrderPreview preview(final long accountId, final OrderPreview.Draft draft) {
-        if (!SpotPreview.isSpot(engine.instrument(draft.instrumentId()))) {
-            return perpetuals.preview(accountId, draft);
-        }
-        final SpotPreview it = SpotPreview.of(engine.account(accountId), engine.instrument(draft.instrumentId()), draft.side(),
-            draft.priceTicks(), draft.stopTicks(), draft.lots());
-        return new OrderPreview(it.refusal(), it.lotsMax(), it.cost(), 0);
+    private static ResultCode code(final RejectReason refusal) {
+        return refusal == null ? ResultCode.OK : ResultCode.get(refusal.code());
     }
 
     void atRisk(final ClientSession session, final CommandHeader header) {

@@ -117,6 +117,12 @@ final class Fees {
             fee(quote, ratePpm, order.prepaidOtherFeePpm) <= order.account.available(order.instrument.quoteAssetId);
     }
 
+    /** The same for an order that has yet to reserve its amount. */
+    static boolean wouldPayInQuote(final Account account, final Instrument instrument, final Side side, final long quote) {
+        return side == Side.SELL || locksFee(instrument, side) || account.paysFeesInQuote &&
+            ofReservation(account, instrument, quote) <= account.available(instrument.quoteAssetId) - quote;
+    }
+
     /**
      * Fee of the next fill of an order. The fees of all fills of an order are rounded up once in total, whatever the number of
      * fills: the amount by which the fee of one fill was rounded up is deducted from the next.

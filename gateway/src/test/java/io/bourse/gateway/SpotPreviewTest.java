@@ -6,8 +6,11 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -85,6 +88,51 @@ class SpotPreviewTest {
         assertEquals(largest.toString(), plain(ok(user.get(API + "order/preview" + order)).text("max_quote_quantity")));
         assertEquals("INSUFFICIENT_BALANCE", post(user, byAmount + largest.add(new BigDecimal("0.000001"))).text("code"));
         ok(post(user, byAmount + largest));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FINE, false, side=BUY&quantity=15, MARKET, 0.03 FINE", "COARSE, false, side=BUY&quantity=15, MARKET, 3.04 CASH",
+        "FINE, true, side=BUY&quantity=15, MARKET, 3.04 CASH", "FINE, false, side=BUY&quote_quantity=1520, MARKET, 0.03 FINE",
+        "COARSE, false, side=BUY&quote_quantity=1520, MARKET, 3.04 CASH",
+        "COARSE, false, side=BUY&quantity=10&price=101, LIMIT, 2.02 CASH",
+        "FINE, false, side=SELL&quantity=15, MARKET, 2.99 CASH",
+        "COARSE, false, side=SELL&quantity=10&price=99, LIMIT, 2 CASH"})
+    void shouldNameTheFeeThatTheOrderPays(
+        final String base, final boolean isInQuote, final String terms, final String type, final String fee) throws Exception {
+        final String market = "?market=" + base + "_CASH&";
+        final RestClient maker = exchange.trader(base, "CASH");
+        for (final String offer : List.of("SELL&price=101", "SELL&price=102", "BUY&price=100", "BUY&price=99")) {
+            ok(post(maker, "order" + market + "quantity=10&side=" + offer));
+        }
+        final RestClient user = exchange.trader(base, "CASH");
+        ok(post(user, "user/fee-asset?in_quote=" + isInQuote));
+
+        final RestClient.Response preview = ok(user.get(API + "order/preview" + market + terms));
+        final JsonNode fills = ok(post(user, "order" + market + terms + "&type=" + type)).json().path("fills");
+        ok(maker.delete(API + "orders?market=" + base + "_CASH"));
+
+        assertEquals(fee, plain(preview.text("fee")) + " " + preview.text("fee_asset"));
+        final BigDecimal paid = fills.findValuesAsString("fee").stream().map(BigDecimal::new).reduce(BigDecimal::add).get();
+        assertEquals(fee, plain(paid.toPlainString()) + " " + fills.findPath("fee_asset").asString());
+    }
+
+    @Test
+    void shouldNotRevealWhatAnIcebergHides() throws Exception {
+        final RestClient seller = exchange.trader("FINE");
+        ok(post(seller, "order?market=FINE_CASH&side=SELL&price=100&quantity=500&display_quantity=50"));
+
+        final RestClient.Response preview =
+            ok(exchange.trader("CASH").get(API + "order/preview?market=FINE_CASH&side=BUY&quantity=400"));
+        ok(seller.delete(API + "orders?market=FINE_CASH"));
+
+        assertEquals("50 5000", plain(preview.text("max_quantity")) + " " + plain(preview.text("cost")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"side=SELL", "side=BUY&quantity=1", "side=BUY&price=1", "side=BUY&stop_price=1"})
+    void shouldTakeAnAmountOnlyForAMarketBuy(final String terms) throws Exception {
+        assertEquals("UNEXPECTED_FIELD",
+            exchange.trader("CASH").get(API + "order/preview?market=FINE_CASH&quote_quantity=5&" + terms).text("code"));
     }
 
     private static void assertPreview(final RestClient user, final String order, final int largest, final String cost) {

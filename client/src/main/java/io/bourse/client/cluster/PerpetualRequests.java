@@ -141,13 +141,13 @@ public final class PerpetualRequests {
                 .instrumentId(instrumentId));
     }
 
-    /** What an order would cost, and how large it can be. A price or a quantity that it does not have is 0. */
+    /** What an order would cost, and how large it can be. A price, a quantity or an amount that it does not have is 0. */
     public CompletableFuture<OrderPreview> preview(
         final long accountId, final int instrumentId, final Side side, final long priceTicks, final long stopPriceTicks,
-        final long lots, final boolean isReduceOnly) {
+        final long lots, final long quoteAmount, final boolean isReduceOnly) {
         return requests.query(accountId, OrderPreview.class, QueryOrderPreviewEncoder.BLOCK_LENGTH,
             new QueryOrderPreviewEncoder()::wrapAndApplyHeader, message -> message.priceTicks(priceTicks)
-                .stopPriceTicks(stopPriceTicks).quantityLots(lots).instrumentId(instrumentId).side(side)
+                .stopPriceTicks(stopPriceTicks).quantityLots(lots).quoteAmount(quoteAmount).instrumentId(instrumentId).side(side)
                 .isReduceOnly((short) (isReduceOnly ? 1 : 0)));
     }
 

@@ -12,11 +12,13 @@ import io.bourse.schema.ResultCode;
  * @param lotsMax               the largest quantity that would pass, with room for a small move of the price
  * @param cost                  the part of the available margin that the order would take, in minor units
  * @param liquidationMicroTicks of the position after the order, in millionths of a tick; 0 for none
+ * @param fee                   of a spot order, in minor units of the quote or the base asset
  */
-public record OrderPreview(ResultCode code, long lotsMax, long cost, long liquidationMicroTicks) {
+public record OrderPreview(ResultCode code, long lotsMax, long cost, long liquidationMicroTicks, long fee, boolean isFeeInQuote) {
     /** Reads a reply. */
     public static OrderPreview of(final OrderPreviewReplyDecoder reply) {
-        return new OrderPreview(reply.resultCode(), reply.maxLots(), reply.cost(), reply.liquidationMicroTicks());
+        return new OrderPreview(reply.resultCode(), reply.maxLots(), reply.cost(), reply.liquidationMicroTicks(), reply.fee(),
+            reply.isFeeInQuote() == 1);
     }
 
     /** The liquidation price as a decimal. */

@@ -1,5 +1,6 @@
 package io.bourse.system;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.bourse.client.rest.RestClient;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
@@ -115,6 +117,37 @@ final class PageMoneySystemTest {
 
         assertThat(notices(page)).containsText("the order waits in the market");
         assertEquals("0", user.get("order/preview?market=SHARE_USDC&side=BUY&price=100").path("max_quantity").asString());
+    }
+
+    @Test
+    void shouldShowTheFeeOfEveryKindOfBuyInTheAssetThatPaysIt() {
+        final RestClient operator = venue.exchange.operator();
+        operator.post("/api/v1/admin/assets?symbol=BAR&decimals=0", Map.of()).ok();
+        operator.post("/api/v1/admin/markets?symbol=BAR_USDC&base=BAR&quote=USDC&tick_size=1&step_size=1" +
+            "&taker_fee_ppm=2000&reference_price=100", Map.of()).ok();
+        final Customer seller = venue.customer("BAR_USDC");
+        seller.post("user/deposit?asset=BAR&quantity=50&idempotency_key=bars");
+        seller.order("side=SELL&price=100&quantity=50");
+        final Page page = venue.open(venue.customer(perpetual), "BAR_USDC", TraderPage.options(1280, 800));
+        final Locator sums = page.locator("#ticket > .sums");
+
+        page.getByLabel("Type").selectOption("MARKET");
+        page.locator("[name=quantity]").fill("10");
+        assertThat(sums).hasText(Pattern.compile("Fee at most2 USDC\\s*$"));
+        page.getByText("Enter an amount to spend").click();
+        page.locator("#ticket [name=amount]").fill("2000");
+        assertThat(sums).containsText("Fee at most4 USDCCost at most2,004 USDC");
+        page.getByLabel("Type").selectOption("OCO");
+        page.locator("[name=price]").fill("90");
+        page.locator("[name=stop]").fill("110");
+        assertThat(sums).containsText("Fee at most2.2 USDC");
+        page.getByLabel("Type").selectOption("LIMIT");
+        page.getByText("More").click();
+        page.locator("[name=pricing]").selectOption("MARKET_PEG");
+        assertThat(sums).containsText("Fee at most1.8 USDCCost at most901.8 USDC");
+        PageVenue.look(page, "fee");
+        page.getByLabel("Worst price").fill("");
+        assertThat(sums).containsText("Fee at most0.2 %");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.bourse.gateway.transport.http.HttpCall;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.request.Field;
 import io.bourse.gateway.transport.request.OrMissing;
+import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.RequestedOrder;
 import io.bourse.gateway.transport.request.TradingCode;
@@ -16,6 +17,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.api.rest.PositionResource.units;
 import static io.bourse.gateway.transport.http.Responder.one;
@@ -28,6 +30,7 @@ public final class PreviewResource {
     private static final Field PRICE = Field.decimal("price");
     private static final Field STOP_PRICE = Field.decimal("stop_price");
     private static final Field QUANTITY = Field.decimal("quantity");
+    private static final Field QUOTE_QUANTITY = Field.decimal("quote_quantity");
 
     private final Catalogue catalogue;
     private final Futures futures;
@@ -40,7 +43,7 @@ public final class PreviewResource {
     public List<Route> routes() {
         return List.of(
             Route.get("/api/v1/order/preview", READ, one(SpotPreview.class, this::ofSpot), MARKET, SIDE, PRICE, STOP_PRICE,
-                QUANTITY),
+                QUANTITY, QUOTE_QUANTITY),
             Route.get("/api/v1/futures/preview", READ, one(Preview.class, this::ofPerpetual), MARKET, SIDE, PRICE, STOP_PRICE,
                 QUANTITY, Field.flag("reduce_only")));
     }
@@ -50,27 +53,35 @@ public final class PreviewResource {
         if (market.isPerpetual()) {
             throw TradingCode.UNKNOWN_SYMBOL.error("This is a perpetual; /api/v1/futures/preview previews its orders.");
         }
-        final OrderPreview it = ask(call, market, false);
         final boolean isBuy = side(call) == Side.BUY;
-        final boolean hasQuantity = lots(call, market) != 0;
+        final long spent = units(call, QUOTE_QUANTITY.name(), TradingCode.INVALID_QUANTITY, market.quote()::parseAmount, 0);
+        final boolean hasOtherTerms =
+            Stream.of(PRICE, STOP_PRICE, QUANTITY).anyMatch(field -> call.parameters().text(field.name()) != null);
+        if (spent != 0 && (!isBuy || hasOtherTerms)) {
+            throw RequestCode.UNEXPECTED_FIELD.error("A preview takes a quote_quantity only for a buy without other terms.");
+        }
+        final OrderPreview it = ask(call, market, spent, false);
+        final boolean hasSize = spent != 0 || lots(call, market) != 0;
+        final Asset feeAsset = it.isFeeInQuote() ? market.quote() : market.base();
         final Asset paidWith = isBuy ? market.quote() : market.base();
         final String amount = paidWith.amountText(it.cost());
-        return new SpotPreview(largest(market, it), isBuy && !hasQuantity ? amount : null, hasQuantity ? amount : null,
-            paidWith.symbol(), code(it), reason(it));
+        return new SpotPreview(largest(market, it), isBuy && !hasSize ? amount : null, hasSize ? amount : null,
+            paidWith.symbol(), hasSize ? feeAsset.amountText(it.fee()) : null, hasSize ? feeAsset.symbol() : null, code(it),
+            reason(it));
     }
 
     private Preview ofPerpetual(final HttpCall call) {
         final Instrument market = futures.instrument(call.parameters().required(MARKET.name()));
-        final OrderPreview it = ask(call, market, Boolean.parseBoolean(call.parameters().text("reduce_only")));
+        final OrderPreview it = ask(call, market, 0, Boolean.parseBoolean(call.parameters().text("reduce_only")));
         return new Preview(largest(market, it), market.quoteText(it.cost()), it.liquidationPriceText(market), code(it),
             reason(it));
     }
 
-    private OrderPreview ask(final HttpCall call, final Instrument market, final boolean isReduceOnly) {
+    private OrderPreview ask(final HttpCall call, final Instrument market, final long quoteAmount, final boolean isReduceOnly) {
         return futures.requests().preview(call.principal().accountId(), market.instrumentId(), side(call),
             units(call, PRICE.name(), TradingCode.INVALID_PRICE, market::parsePrice, 0),
             units(call, STOP_PRICE.name(), TradingCode.INVALID_STOP_PRICE, market::parsePrice, 0), lots(call, market),
-            isReduceOnly).join();
+            quoteAmount, isReduceOnly).join();
     }
 
     private static Side side(final HttpCall call) {
@@ -94,8 +105,8 @@ public final class PreviewResource {
     }
 
     record SpotPreview(
-        String maxQuantity, @OrMissing String maxQuoteQuantity, @OrMissing String cost, String costAsset, @OrMissing String code,
-        @OrMissing String reason) {
+        String maxQuantity, @OrMissing String maxQuoteQuantity, @OrMissing String cost, String costAsset, @OrMissing String fee,
+        @OrMissing String feeAsset, @OrMissing String code, @OrMissing String reason) {
     }
 
     record Preview(String maxQuantity, String cost, String liquidationPrice, @OrMissing String code, @OrMissing String reason) {
