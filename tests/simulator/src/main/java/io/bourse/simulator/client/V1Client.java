@@ -10,6 +10,7 @@ import io.bourse.simulator.client.WebClient.Reply;
 import io.bourse.simulator.truth.Attempts;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
+import io.bourse.simulator.truth.Previews;
 import io.bourse.simulator.truth.ReportKind;
 import io.bourse.wire.OrderLabel;
 import tools.jackson.databind.JsonNode;
@@ -20,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static java.util.stream.Collectors.joining;
 
 /** A program that uses {@code /api/v1} and its WebSocket. */
 public final class V1Client extends WebClient {
@@ -34,6 +38,7 @@ public final class V1Client extends WebClient {
     @Override
     void execute(final Request request, final Line line) {
         switch (request) {
+            case Request.Enter it when hasPreview(it.order()) && scheduler.chance(0.3) -> previewAndEnter(it.order(), line);
             case Request.Enter it -> enter(it.order(), line);
             case Request.EnterBatch it -> enterBatch(it.orders(), line);
             case Request.EnterList it -> enterList(it, line);
@@ -208,6 +213,31 @@ public final class V1Client extends WebClient {
                 .with(Fact.STATUS, told.number(Fact.REMAINING) == 0 ? OrderStatus.FILLED : OrderStatus.PARTIALLY_FILLED);
             default -> told;
         };
+    }
+
+    /** The exchange chooses the price of a peg, and the quantity of a sell by amount. */
+    private static boolean hasPreview(final Terms order) {
+        return order.market != Market.PERPETUAL && order.pricing == Pricing.FIXED &&
+            (order.side == Side.BUY || order.get(OrderField.QUANTITY) != 0);
+    }
+
+    private void previewAndEnter(final Terms order, final Line line) {
+        final Previews previews = world.truth().previews();
+        final Previews.Moment asked = previews.now(accountId(), order.market.id());
+        final Reply reply = line.v1("GET", "/order/preview?market=" + order.market + "&side=" + order.side +
+            Stream.of(OrderField.PRICE, OrderField.STOP_PRICE, OrderField.QUANTITY, OrderField.QUOTE_QUANTITY)
+                .filter(term -> order.get(term) != 0).map(term -> "&" + term + "=" + order.spelled(term)).collect(joining()),
+            null);
+        enter(order, line);
+        if (reply.outcome() == Outcome.SUCCESS) {
+            scheduler.trace().count("preview");
+            final Previews.Told told = new Previews.Told(Market.lots(text(reply.body(), "max_quantity")),
+                Market.units(text(reply.body(), "cost")), Market.units(text(reply.body(), "fee")));
+            asked.account().named(order.clientOrderId).flatMap(entered -> previews.difference(asked, told, entered))
+                .ifPresent(witness::fail);
+        } else if (reply.outcome() == Outcome.FAILURE) {
+            witness.onRejected(reply.code());
+        }
     }
 
     private void enter(final Terms order, final Line line) {

@@ -48,6 +48,10 @@ final class Recording implements EventRecording {
         return events.position(count);
     }
 
+    int packetCount() {
+        return count;
+    }
+
     @Override
     public void sync() {
         syncedCount = count;

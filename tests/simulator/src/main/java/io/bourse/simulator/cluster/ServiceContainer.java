@@ -9,6 +9,8 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.BufferClaim;
 import io.bourse.engine.EngineLimits;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.QueryOrderPreviewDecoder;
 import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.ExchangeService;
 import io.bourse.service.HousekeepingView;
@@ -57,6 +59,7 @@ final class ServiceContainer implements Cluster {
     private final DeferredSnapshots deferred = new DeferredSnapshots(0);
     private final Member member;
     private final ReplicatedLog log;
+    private final Recording recording;
     private final ExchangeService service;
     private int executedCount;
     private long timeNs;
@@ -70,6 +73,7 @@ final class ServiceContainer implements Cluster {
     ServiceContainer(final Member member, final ReplicatedLog log, final Recording recording, final Snapshot snapshot) {
         this.member = member;
         this.log = log;
+        this.recording = recording;
         executedCount = snapshot.entryCount;
         snapshot.principals.forEach(this::open);
         timerDeadlinesNs.putAll(snapshot.timers);
@@ -107,13 +111,23 @@ final class ServiceContainer implements Cluster {
             case LogEntry.SessionOpened opened -> service.onSessionOpen(open(opened.sessionId(), opened.principal()), timeNs);
             case LogEntry.SessionClosed closed -> Optional.ofNullable(sessions.remove(closed.sessionId()))
                 .ifPresent(session -> service.onSessionClose(session, timeNs, CloseReason.TIMEOUT));
-            case LogEntry.SessionMessage message -> service.onSessionMessage(
-                sessions.get(message.sessionId()), timeNs, new UnsafeBuffer(message.bytes()), 0, message.bytes().length, null);
+            case LogEntry.SessionMessage message -> onMessage(sessions.get(message.sessionId()), message.bytes());
             case LogEntry.TimerFired timer -> {
                 cancelTimer(timer.correlationId());
                 service.onTimerEvent(timer.correlationId(), timeNs);
             }
             case LogEntry.SnapshotTaken _ -> takeSnapshot();
+        }
+    }
+
+    /** A preview must have no event. A change without an event would show when the snapshots are compared with the events. */
+    private void onMessage(final ClientSession session, final byte[] bytes) {
+        final UnsafeBuffer message = new UnsafeBuffer(bytes);
+        final int packetCount = recording.packetCount();
+        service.onSessionMessage(session, timeNs, message, 0, bytes.length, null);
+        if (recording.packetCount() != packetCount &&
+            new MessageHeaderDecoder().wrap(message, 0).templateId() == QueryOrderPreviewDecoder.TEMPLATE_ID) {
+            throw new IllegalStateException("a preview has changed the state");
         }
     }
 

@@ -56,6 +56,7 @@ public final class Truth {
     /** For each market, the hash of its book after each update. */
     private final Map<Integer, List<Long>> bookHashes = new HashMap<>();
     private final List<String> feed = new ArrayList<>();
+    private final Previews previews = new Previews(this);
     private final Scheduler scheduler;
     private final Attempts attempts;
     private int perpetualId;
@@ -78,6 +79,11 @@ public final class Truth {
     /** The requests of clients, against which every execution is checked. */
     public Attempts attempts() {
         return attempts;
+    }
+
+    /** The checks of previews. */
+    public Previews previews() {
+        return previews;
     }
 
     /** An account, which is empty if the engine does not have it. */
@@ -166,6 +172,7 @@ public final class Truth {
             case BalanceChangedDecoder.TEMPLATE_ID -> {
                 final BalanceChangedDecoder it = new BalanceChangedDecoder().wrapAndApplyHeader(event, 0, header);
                 account(it.accountId()).balances.put(it.assetId(), new TrueAccount.Balance(it.available(), it.locked()));
+                previews.onBalance(it);
             }
             case PositionChangedDecoder.TEMPLATE_ID -> onPosition(new PositionChangedDecoder().wrapAndApplyHeader(event, 0,
                 header));
@@ -224,6 +231,10 @@ public final class Truth {
         }
     }
 
+    int bookUpdateCount(final int instrumentId) {
+        return hashes(instrumentId).size();
+    }
+
     private List<Long> hashes(final int instrumentId) {
         return bookHashes.computeIfAbsent(instrumentId, id -> new ArrayList<>(List.of(0L)));
     }
@@ -243,6 +254,7 @@ public final class Truth {
         final TrueOrder order =
             new TrueOrder(event.accountId(), event.stopPriceTicks(), event.trailingDeltaBasisPoints(), event.quoteSetId() != 0);
         orders.put(event.orderId(), order);
+        previews.onAccepted(event.orderId(), event.instrumentId());
         if (event.orderListId() != 0) {
             lists.get(event.orderListId()).orders.add(order);
         }
