@@ -75,6 +75,17 @@ const recalled = new Set();
 /** @type {(asset: string, quantity: string) => void} Keeps the refund of a withdrawal from being told as a failure. */
 export const expectRefund = (asset, quantity) => { recalled.add(`${asset} ${sumOf([quantity])}`); };
 
+/** @type {(amount: string, asset: string) => string} Two reports tell of a paid withdrawal, in either order, and share a notice. */
+const paidKey = (amount, asset) => `paid ${sumOf([amount])} ${asset}`;
+
+/** Only the report of a withdrawal has its fee. @param {Row} report */
+export function tellFee({ withdrawal_status: status, quantity, withdrawal_fee: fee, asset }) {
+  if (status === 'SETTLED' && Number(fee) > 0) {
+    const net = sumOf([quantity, `-${fee}`]);
+    notify(`${t.paidOut(number(quantity), asset)} ${t.afterFee(number(fee), number(net), asset)}`, 'good', paidKey(quantity, asset));
+  }
+}
+
 /**
  * The change of the balance tells of every payment, whether a network, an operator or a correction has made it.
  * @type {(report: Row, before: Row) => void}
@@ -84,8 +95,10 @@ export function tellPayment({ cause, asset, available, locked }, before) {
   if (tell) {
     const isRefund = cause === 'WITHDRAWAL_REJECTED';
     const amount = sumOf(cause === 'DEPOSIT' ? [available, `-${before.available}`] : [before.locked, `-${locked}`]);
-    if (Number(amount) > 0 && !(isRefund && recalled.delete(`${asset} ${amount}`))) {
-      notify(tell(number(amount), asset), isRefund ? 'bad' : 'good');
+    const key = cause === 'WITHDRAWAL_SETTLED' ? paidKey(amount, asset) : undefined;
+    const isTold = isRefund ? recalled.delete(`${asset} ${amount}`) : state.notices.some((/** @type {Row} */ notice) => notice.key === key);
+    if (Number(amount) > 0 && !isTold) {
+      notify(tell(number(amount), asset), isRefund ? 'bad' : 'good', key);
     }
   }
 }

@@ -5,7 +5,7 @@ import { resumeAttempts, send } from './attempts.js';
 import { shortText } from './decimals.js';
 import { language, number } from './locale.js';
 import { isPerpetual } from './margin.js';
-import { describe, tellFill, tellOrder, tellPayment } from './notices.js';
+import { describe, tellFee, tellFill, tellOrder, tellPayment } from './notices.js';
 import { isStop, NOTHING, withPastFills, withPastOrders, withReport } from './orders.js';
 import { FAR_PERCENT } from './review.js';
 import { changed, dismiss, notify, state, store, stored } from './state.js';
@@ -277,6 +277,7 @@ function onReport(report) {
     onOrderReport(report, before);
   } else if (['deposit', 'withdrawal', 'transfer'].includes(report.e) || /DEPOSIT|WITHDRAWAL/.test(report.cause)) {
     changed({ paymentCount: state.paymentCount + 1 });
+    tellFee(report);
     tellPayment(report, before.balances.find((balance) => balance.asset === report.asset) ?? { available: '0', locked: '0' });
   }
 }

@@ -249,6 +249,7 @@ export const texts = {
   firstOrderHint: 'Wählen Sie Markt, Preis und Menge.', done: 'Erledigt.',
   distant: (price) => `${price} ist sehr weit vom Marktpreis entfernt. Prüfen Sie Ziffern und Dezimalzeichen.`,
   entered: (id) => `Order ${id} ist jetzt im Markt.`, paidOut: (amount, asset) => `Auszahlung von ${amount} ${asset} ist ausgeführt.`,
+  afterFee: (fee, net, asset) => `Nach der Gebühr von ${fee} ${asset} erhält die Adresse ${net} ${asset}.`,
   notPaidOut: (amount, asset) => `Auszahlung von ${amount} ${asset} wurde nicht ausgeführt. Das Guthaben ist wieder verfügbar.`,
   withoutPrice: (assets) => `Ohne ${assets}: dafür gibt es keinen aktuellen Preis.`,
   confirming: (count, needed) => `${count}${needed ? ` von ${needed}` : ''} Bestätigungen`,

@@ -183,6 +183,7 @@ export const texts = {
   firstOrderHint: 'Choose a market, a price and a quantity.', done: 'Done.',
   distant: (price) => `${price} is very far from the market price. Check its digits and its decimal mark.`,
   entered: (id) => `Order ${id} has entered the market.`, paidOut: (amount, asset) => `Withdrawal of ${amount} ${asset} is paid.`,
+  afterFee: (fee, net, asset) => `After the fee of ${fee} ${asset}, the address receives ${net} ${asset}.`,
   notPaidOut: (amount, asset) => `Withdrawal of ${amount} ${asset} was not paid. The money is available again.`,
   withoutPrice: (assets) => `Without ${assets}, for which there is no recent price.`,
   confirming: (count, needed) => `${count}${needed ? ` of ${needed}` : ''} confirmations`,

@@ -216,6 +216,7 @@ export const texts = {
   noKeys: '暂无 API 密钥。程序需要密钥才能为您交易。', expiry: '到期时间', firstSteps: '新手指引', firstDeposit: '首次充值',
   depositWays: { coins: '向您的充值地址转入资产。', bank: '您可以通过银行转账充值。', play: '添加模拟资金。', operator: '由交易所运营方为您入账。' },
   firstOrderHint: '选择市场、价格和数量。', done: '已完成。', distant: (price) => `${price} 与市场价格相差很大，请检查数字和小数点。`, entered: (id) => `订单 ${id} 已进入市场。`,
+  afterFee: (fee, net, asset) => `扣除手续费 ${fee} ${asset} 后，该地址收到 ${net} ${asset}。`,
   paidOut: (amount, asset) => `提现 ${amount} ${asset} 已完成。`, notPaidOut: (amount, asset) => `提现 ${amount} ${asset} 未支付，资金已退回。`,
   withoutPrice: (assets) => `不含暂无价格的 ${assets}。`, confirming: (count, needed) => `已确认 ${count}${needed ? `/${needed}` : ''}`,
   onlyThis: (asset, network) => `请仅通过 ${network} 网络转入 ${asset}，否则可能丢失。`, addressOf: (asset) => `${asset} 地址`,

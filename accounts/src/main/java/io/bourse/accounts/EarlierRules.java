@@ -178,6 +178,11 @@ final class EarlierRules {
             void markCancelled(final long withdrawalId) {
                 runFrom(V0_13, () -> super.markCancelled(withdrawalId));
             }
+
+            @Override
+            long announcedFee(final Row.Payout payout) {
+                return rules.since(V0_13) ? super.announcedFee(payout) : 0;
+            }
         };
     }
 

@@ -149,7 +149,7 @@ class Settlements {
         if (target != null) {
             rows.put(target.with(target.needsApproval(), target.reportAttempts(), target.nextReport(),
                 isSettled ? Target.State.SETTLED : Target.State.REJECTED));
-            announce(target, step, finalId);
+            announce(target, step, finalId, announcedFee(payout));
         }
         if (payout != null) {
             rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(), finalId));
@@ -159,10 +159,18 @@ class Settlements {
         }
     }
 
-    private void announce(final Target target, final PaymentStep step, final String transactionId) {
+    long announcedFee(final Payout payout) {
+        return payout == null ? 0 : payout.fee();
+    }
+
+    private void announce(final Target target, final PaymentStep step, final String transactionId, final long fee) {
         final String coins = owners.coins(target.asset(), target.amount());
-        if (step.target() == PaymentState.SETTLED) {
-            notices.announce(target.userId(), Notice.Kind.PAID, coins, target.asset(), Objects.toString(transactionId, ""));
+        final String reference = Objects.toString(transactionId, "");
+        if (step.target() == PaymentState.SETTLED && fee > 0) {
+            notices.announce(target.userId(), Notice.Kind.PAID, coins, target.asset(), reference,
+                owners.coins(target.asset(), fee), owners.coins(target.asset(), target.amount() - fee));
+        } else if (step.target() == PaymentState.SETTLED) {
+            notices.announce(target.userId(), Notice.Kind.PAID, coins, target.asset(), reference);
         } else if (step == PaymentStep.RETRACT) {
             notices.announce(target.userId(), Notice.Kind.CANCELLED, coins, target.asset());
         } else {

@@ -45,7 +45,7 @@ final class BanksTest {
         assertEquals("LOOSENS", bench.run(new Command.Strictly(new Command.Reject(paid, "returned"))));
         assertEquals("OK", bench.run(new Command.Strictly(new Command.Finish(paid, true, false, "REF-1"))));
 
-        assertEquals("PAID [20, A, REF-1]", lastNotice());
+        assertEquals("PAID [20, A, REF-1, 2, 18]", lastNotice());
         assertEquals(80, bench.engine.available(1, Bench.ASSET));
     }
 

@@ -174,7 +174,7 @@ public interface UserRows {
             PASSKEY_ADDED,
             /** Name. */
             PASSKEY_REMOVED,
-            /** Quantity, asset, and the transaction or bank reference, which may be empty. */
+            /** Quantity, asset, and the transaction or bank reference, which may be empty. Then any fee, and what was left. */
             PAID,
             /** Quantity, asset, and the reason, which may be empty. */
             REJECTED,

@@ -70,7 +70,7 @@ final class PagePayoutsSystemTest {
         office.page.keyboard().press("Enter");
         office.press("nav", "Bank");
         export(office);
-        settleAcrossABlock(office, blockedId);
+        settleAcrossABlock(office, blockedId, ada);
 
         assertThat(ada.page.locator("[data-title=Fee]").first()).hasText("15 EUR");
         assertThat(ada.page.locator("[data-title='Net amount']").first()).hasText("85 EUR");
@@ -109,7 +109,7 @@ final class PagePayoutsSystemTest {
         assertThat(office.cells("Held withdrawals", "Reason")).containsText("needs your postal address");
     }
 
-    private void settleAcrossABlock(final Visitor office, final String userId) throws IOException {
+    private void settleAcrossABlock(final Visitor office, final String userId, final Visitor paid) throws IOException {
         office.press("main", "Settle");
         office.send();
         assertThat(office.page.locator("dialog")).containsText("170 EUR");
@@ -124,6 +124,9 @@ final class PagePayoutsSystemTest {
         office.send();
         assertThat(office.page.locator("dialog")).containsText("Left out: 2");
         office.confirm();
+        assertThat(paid.page.locator(".notice:has-text('is paid')"))
+            .containsText("Withdrawal of 100 EUR is paid. After the fee of 15 EUR, the address receives 85 EUR.");
+        inspect(paid, "paid");
         office.press("main", "Record the payment");
         office.send("transaction_id", "SEPA-2");
         office.press("dialog", "Confirm");

@@ -12,11 +12,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** The words of a notice. Subjects are fixed, and what users have written is only in the plain text, each on one line. */
 record Letter(String subject, String text) {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    /** Among the details of a paid withdrawal. The amount that was left follows it. */
+    private static final int FEE_INDEX = 3;
 
     /** Who gets a letter. */
     record Reader(String username, Language language) {
@@ -29,7 +32,9 @@ record Letter(String subject, String text) {
         final Object[] details = notice.details().stream()
             .map(text -> text.isEmpty() ? "-" : text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ")).toArray();
         final Notice.Kind kind = Notice.Kind.valueOf(notice.kind());
-        final String pattern = words.getString(kind == Notice.Kind.MAILBOX && details.length == 0 ? "removed" : kind.name());
+        final boolean hasFee = kind == Notice.Kind.PAID && details.length > FEE_INDEX;
+        final String pattern = words.getString(
+            kind == Notice.Kind.MAILBOX && details.length == 0 ? "removed" : hasFee ? "paidWithFee" : kind.name());
         final String text = switch (kind) {
             case CONFIRM, RESET -> {
                 final String secret = code.apply(notice.details().getFirst());
@@ -38,7 +43,8 @@ record Letter(String subject, String text) {
             }
             case DEPOSIT, PAID, REJECTED, CANCELLED, CORRECTION, TOO_SMALL, REVERSED, WITHDRAWAL -> {
                 // A German reader would take 1.500 for fifteen hundred.
-                details[0] = notice.details().getFirst().replace(".", words.getString("decimalMark"));
+                (hasFee ? IntStream.of(0, FEE_INDEX, FEE_INDEX + 1) : IntStream.of(0))
+                    .forEach(i -> details[i] = notice.details().get(i).replace(".", words.getString("decimalMark")));
                 yield pattern.formatted(details) + (kind == Notice.Kind.WITHDRAWAL ? "\n\n" + words.getString("ifNotYou") : "");
             }
             case ACCOUNT_RESET, MARGIN_CALL, LIQUIDATION, DELEVERAGING -> pattern.formatted(details);

@@ -4,6 +4,8 @@ import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.UserRows.Preference.Language;
 import io.bourse.gateway.transport.http.Brand;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 import java.time.Instant;
@@ -30,6 +32,14 @@ final class LetterTest {
             letter(Row.Notice.Kind.PAID, Language.DE).text().lines().limit(3).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"EN | Fee: 1.5 EUR | Amount paid: 98.5 EUR | Reference: 1.2",
+        "DE | Gebühr: 1,5 EUR | Ausgezahlter Betrag: 98,5 EUR | Referenz: 1.2", "ZH | 手续费：1.5 EUR | 实付金额：98.5 EUR | 参考号：1.2"})
+    void shouldNameTheFeeAndWhatWasPaid(final Language language, final String fee, final String paid, final String reference) {
+        final Letter letter = letter(Row.Notice.Kind.PAID, language, List.of("100", "EUR", "1.2", "1.5", "98.5"));
+        assertEquals(List.of(fee, paid, reference), letter.text().lines().skip(2).limit(3).toList());
+    }
+
     @Test
     void shouldLinkToTheSite() {
         assertEquals("https://example.org/#/reset?user=m%C3%BCller%2B1&code=secret",
@@ -37,8 +47,12 @@ final class LetterTest {
     }
 
     private static Letter letter(final Row.Notice.Kind kind, final Language language) {
-        final Row.Notice notice = new Row.Notice(
-            new UUID(0, 1), 1, kind.name(), "a@example.org", List.of("1.5", "EUR", "a\n%s"), Instant.EPOCH, 0, Instant.EPOCH);
+        return letter(kind, language, List.of("1.5", "EUR", "a\n%s"));
+    }
+
+    private static Letter letter(final Row.Notice.Kind kind, final Language language, final List<String> details) {
+        final Row.Notice notice =
+            new Row.Notice(new UUID(0, 1), 1, kind.name(), "a@example.org", details, Instant.EPOCH, 0, Instant.EPOCH);
         return Letter.of(notice, new Letter.Reader("müller+1", language), _ -> "secret", BRAND);
     }
 }
