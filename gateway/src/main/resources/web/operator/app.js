@@ -66,6 +66,8 @@ async function logOut(reason) {
   enter(null, reason);
   if (!reason) {
     resumeAttempts(null, LISTENER);
+    // Loads the page again, so that no search, customer or result is left for the next operator.
+    location.replace(location.pathname);
   }
 }
 

@@ -41,9 +41,6 @@ export const attemptLines = (finish) => html`<div class="attempts" role="status"
 function show(next) {
   open = next;
   page.draw();
-  if (next?.problem) {
-    document.querySelector('dialog .problem').scrollIntoView({ block: 'nearest' });
-  }
 }
 
 const close = () => document.querySelector('dialog').close();
@@ -77,7 +74,8 @@ async function onFilled(event) {
   }
   show(following ? { action: following, isFilled: !following.fields, values: {} } : { ...open, isFilled: true, problem: null, values });
   // Do not focus Confirm: a second Enter must not send the request.
-  document.querySelector('dialog button').focus();
+  document.querySelector('dialog :is(input, select, button)').focus({ preventScroll: true });
+  document.querySelector('dialog form').scrollTo(0, 0);
 }
 
 async function send(event) {

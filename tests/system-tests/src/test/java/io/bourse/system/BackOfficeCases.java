@@ -15,7 +15,6 @@ import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -171,6 +170,34 @@ abstract class BackOfficeCases {
         assertThat(page.locator("tbody a")).hasText(new String[] {"pia"});
     }
 
+    @Test
+    void shouldOpenALongFormAtItsTopWithItsButtonsInSight() {
+        page.setViewportSize(390, 800);
+        open(page, "Markets");
+        review(panel(page, "Markets"), "New market", "base", "BTC", "quote", "USDC", "price", "90000");
+        assertThat(page.locator("dialog [name=symbol]")).isFocused();
+        assertThat(page.locator("dialog [name=symbol]")).isInViewport();
+        look("market-form");
+        page.keyboard().press("Escape");
+        open(page, "Assets");
+        review(row(page, "USDC"), "Bank account");
+        look("bank-form");
+        page.keyboard().press("Escape");
+        open(page, "Perpetuals");
+        review(panel(page, "Perpetuals"), "New perpetual", "base", "BTC", "quote", "USDC", "price", "90000");
+        assertThat(page.locator("dialog .brackets")).isVisible();
+        look("perpetual-form");
+    }
+
+    @Test
+    void shouldLeaveNoSearchAfterALogout() throws IOException {
+        page.evaluate("location.hash = '/users?search=somebody'");
+        assertThat(page.locator("[name=search]")).hasValue("somebody");
+        page.getByText("Log out").click();
+        assertThat(page.locator(".log-in")).isVisible();
+        assertThat(page).hasURL(OperatorPage.address(exchange, "operatorUrl") + "/");
+    }
+
     /** Lists an asset, and returns a new customer. */
     private RestClient customer(final String name, final String asset) {
         second.post(ADMIN + "assets", Map.of("symbol", asset, "decimals", 2)).ok();
@@ -183,13 +210,7 @@ abstract class BackOfficeCases {
         onConflict.run();
     }
 
-    /** Checks that the view fits a phone and a laptop, and leaves a picture of each. */
     private void look(final String name) {
-        for (final int width : List.of(390, 1_280)) {
-            page.setViewportSize(width, 800);
-            assertEquals(width, page.evaluate("document.documentElement.scrollWidth"), name + " is too wide");
-            page.screenshot(new Page.ScreenshotOptions().setPath(
-                Path.of(System.getProperty("bourse.target", "target"), "pages", "office-" + name + "-" + width + ".png")));
-        }
+        PageVenue.look(page, "office-" + name);
     }
 }

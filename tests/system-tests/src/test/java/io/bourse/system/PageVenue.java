@@ -2,11 +2,13 @@ package io.bourse.system;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.demo.DemoSetup;
 import org.agrona.CloseHelper;
 import tools.jackson.databind.JsonNode;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A browser and an exchange without a bot, whose perpetuals have a mark price of 100 and only the orders that a test sends. */
 final class PageVenue implements AutoCloseable {
@@ -102,6 +105,18 @@ final class PageVenue implements AutoCloseable {
         page.navigate(exchange.url() + "/#" + place);
         assertThat(page.locator("#account")).containsText("Demo");
         return page;
+    }
+
+    /** Checks that a view fits a phone and a laptop, with the buttons of its dialog in sight, and leaves a picture of each. */
+    static void look(final Page page, final String name) {
+        for (final int width : List.of(390, 1_280)) {
+            page.setViewportSize(width, 800);
+            page.screenshot(new Page.ScreenshotOptions().setPath(
+                Path.of(System.getProperty("bourse.target", "target"), "pages", name + "-" + width + ".png")));
+            assertEquals(width, page.evaluate("document.documentElement.scrollWidth"), name + " is too wide");
+            page.locator("dialog .pair button").all()
+                .forEach(button -> assertThat(button).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(0.99)));
+        }
     }
 
     @Override
