@@ -30,16 +30,24 @@ async function readProposals() {
 }
 
 /** @type {(row: Row, present?: Map<string, Row>) => ReturnType<typeof requestInWords>} */
-function proposalInWords({ proposed_request: request, payment, affected_position: position, deficit }, present) {
+function proposalInWords({ proposed_request: request, payment, affected_position: position, deficit, affected_customers: payers }, present) {
   const names = position ? new Map([[position.user_id, nameOf(position)]]) : userNames;
   const { sentence, lines } = requestInWords(request, names, present, payment);
-  if (position) {
-    lines.push([say`Position`, number(position.position_quantity)]);
-  }
-  if (deficit) {
-    lines.push([say`Amount`, `${number(deficit)} ${present?.get(`markets/${parseRequest(request).subject}`)?.quote ?? ''}`]);
-  }
-  return { sentence, lines };
+  return { sentence, lines: [...lines, ...position ? [positionLine(request, position)] : [], ...payers ? deficitLines(deficit, payers) : []] };
+}
+
+/** @type {(request: string, position: Row) => [string, unknown]} */
+function positionLine(request, { position_quantity: now }) {
+  const seen = new Map(parseRequest(request).fields).get('position_quantity') ?? now;
+  return [say`Position`, Number(seen) === Number(now) ? number(now) : say`${number(seen)} (now ${number(now)})`];
+}
+
+/** @type {(deficit: string, payers: Row) => [string, unknown][]} */
+function deficitLines(deficit, { asset, customer_count: count, futures_balance: all, largest_holders: largest }) {
+  const money = (/** @type {string} */ quantity) => `${number(quantity)} ${asset}`;
+  return [[say`Amount`, money(deficit)], [say`Taken from`, say`all futures wallets in ${asset}, also later ones`],
+    [say`Customers with money in them`, `${number(count)} (${money(all)})`],
+    [say`Largest of them`, largest.map((/** @type {Row} */ each) => html`${nameOf(each)}: ${money(each.futures_balance)}<br>`)]];
 }
 
 /** The settings that a proposal can change, by the beginning of its path. @returns {Promise<Map<string, Row>>} */

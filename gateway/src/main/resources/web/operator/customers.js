@@ -43,8 +43,9 @@ const ORDER = { Order: (row) => row.order_id, Time: when, Market: (row) => row.m
 const computedPrice = (name) => Object.assign((/** @type {Row} */ row) => number(row[name] && Number(row[name]).toPrecision(6)), { kind: 'right' });
 
 /** @type {(position: Row, userId: string) => object} */
-const closing = ({ market }, userId) => ({ label: say`Close position`, title: market, path: `admin/perpetuals/${market}/close-position`,
-  body: { customer_id: userId }, effect: say`A market order closes as much of the position as the book takes within the price range.`,
+const closing = ({ market, position_quantity: quantity }, userId) => ({ label: say`Close position`, title: market, path: `admin/perpetuals/${market}/close-position`,
+  body: { customer_id: userId, position_quantity: quantity }, lines: [[say`Position`, number(quantity)]],
+  effect: say`A market order closes as much of the position as the book takes within the price range.`,
   result: (/** @type {Row} */ response) => say`The position is now ${number(response.position_quantity)}.` });
 
 const orderId = (/** @type {Row} */ row) => row.order_id;

@@ -15,7 +15,7 @@ import { inWords, say } from './say.js';
 const KINDS = [
   [/^admin\/users\/[^/]+\/(deposit|fees|corrections)\b|\/fund\?/, 'reference'],
   [/\/fund$/, 'payment'],
-  [/^admin\/(approvals|withdrawals)\/|\/(payment-file|settlement|close-position|share-deficit)$/, 'setting'],
+  [/^admin\/(approvals|withdrawals)\/|\/(payment-file|settlement|close-position|share-deficit)(\?|$)/, 'setting'],
 ];
 
 /** @param {Row} error */
@@ -23,6 +23,7 @@ export function problemOf(error) {
   /** @type {Record<string, string>} */
   const known = { FRESH_LOGIN_NEEDED: say`Your login is older than 10 minutes. Log in again to change this.`,
     EARLIER_OPEN: say`This was not sent, because the outcome of an earlier request is not known. Repeat that one first, at the top of the page.`,
+    TERMS_CHANGED: say`The position has changed meanwhile. Close this dialog, and look at it again.`,
     EARLIER_DONE: t.errors.EARLIER_DONE };
   return known[error.code] ?? (error.status === 0 ? say`The gateway does not respond.` : error.message);
 }

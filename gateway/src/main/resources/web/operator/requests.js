@@ -38,7 +38,7 @@ const SENTENCES = new Map(/** @type {[string, (subject: string) => string][]} */
   ['POST perpetuals/*/close-position', (it) => say`Close a position in ${it}`],
 ]));
 const USER_FIELDS = ['customer_id', 'other_user_id'];
-/** The lines of a payment say what these fields do. */
+/** The lines of a payment say what these fields do, and that of a position has its quantity. */
 const PAYMENT_FIELDS = ['asset', 'quantity', 'other_user_id', 'outcome', 'amount'];
 /** In place of a network, a withdrawal that no wallet pays names one of these. */
 export const BY_HAND = ['bank', 'custodian'];
@@ -114,7 +114,7 @@ export function requestInWords(request, userNames, present = new Map(), payment 
   };
   const about = payment && place.startsWith('users/') ? nameOf(payment) : userNames.get(subject) ?? subject;
   /** @type {[string, unknown][]} */
-  const lines = fields.filter(([name]) => !payment || !PAYMENT_FIELDS.includes(name)).map(([name, value]) =>
+  const lines = fields.filter(([name]) => name !== 'position_quantity' && !(payment && PAYMENT_FIELDS.includes(name))).map(([name, value]) =>
     (USER_FIELDS.includes(name) ? [say`User`, userNames.get(value) ?? value] : [label(name), change(name, value)]));
   return { sentence: isUnblocking ? say`Unblock ${about}` : SENTENCES.get(route)?.(about) ?? `${method} ${place}`,
     lines: [...payment ? paymentLines(payment) : [], ...lines] };

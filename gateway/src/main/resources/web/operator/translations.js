@@ -654,6 +654,11 @@ export const TEXTS = {
   'Withdraw the delisting of {0}': ['Das Delisting von {0} zurücknehmen', '撤销 {0} 的下架'],
   'Share the deficit of {0} among customers': ['Das Defizit von {0} auf Kunden verteilen', '由客户分摊 {0} 的亏空'],
   'Change a position limit in {0}': ['Ein Positionslimit in {0} ändern', '更改 {0} 的持仓上限'],
+  'all futures wallets in {0}, also later ones': ['alle Futures-Wallets in {0}, auch spätere', '所有 {0} 合约钱包（含之后的）'],
+  'Customers with money in them': ['Kunden mit Guthaben darin', '其中有资金的客户'],
+  'Largest of them': ['Die größten davon', '其中最大的'],
+  'The position has changed meanwhile. Close this dialog, and look at it again.': [
+    'Die Position hat sich inzwischen geändert. Schließen Sie diesen Dialog und sehen Sie sie erneut an.', '仓位已发生变化。请关闭此对话框并重新查看。'],
   'Close a position in {0}': ['Eine Position in {0} schließen', '平掉 {0} 的一个仓位'],
   'From a value of': ['Ab einem Wert von', '起始价值'],
   'From {0}: up to {1}×, maintenance {2}': ['Ab {0}: bis {1}×, Erhaltungsmargin {2}', '自 {0} 起：最高 {1}×，维持保证金率 {2}'],

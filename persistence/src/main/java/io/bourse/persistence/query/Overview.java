@@ -79,6 +79,10 @@ public final class Overview implements AutoCloseable {
     public record Person(UUID userId, String username, long accountId, boolean blocked, boolean tradingBlocked) {
     }
 
+    /** The number of customers with money in the futures of an asset, that money, and the accounts that have the most. */
+    public record FuturesHolders(int count, long balance, Map<Long, Long> largestByAccountId) {
+    }
+
     /** A session with its user. */
     public record LogIn(Person person, Row.Session session) {
     }
@@ -169,6 +173,21 @@ public final class Overview implements AutoCloseable {
     public Map<Long, Person> people(final Collection<Long> accountIds) {
         return dsl.select().from(USERS).join(ACCOUNTS).on(ACCOUNTS.ACCOUNT_ID.eq(USERS.ACCOUNT_ID))
             .where(HAS_ACCOUNT, USERS.ACCOUNT_ID.in(accountIds)).fetchMap(USERS.ACCOUNT_ID, Overview::person);
+    }
+
+    /** The money includes isolated wallets, but no unrealised profit. The largest comes first. */
+    public FuturesHolders futuresHolders(final int assetId, final int limit) {
+        final var rows = dsl.resultQuery("""
+            select account_id, sum(balance)::bigint, count(*) over (), (sum(sum(balance)) over ())::bigint
+            from (select account_id, balance from futures_wallets where asset_id = {0} union all
+                select account_id, isolated_balance from positions join instruments using (instrument_id)
+                where quote_asset_id = {0}) money
+            where account_id in (select account_id from users)
+            group by account_id having sum(balance) > 0 order by 2 desc, 1 limit {1}""", DSL.val(assetId), DSL.val(limit))
+            .fetch();
+        return rows.isEmpty() ? new FuturesHolders(0, 0, Map.of()) :
+            new FuturesHolders(rows.getFirst().get(2, Integer.class), rows.getFirst().get(3, Long.class),
+                rows.intoMap(row -> row.get(0, Long.class), row -> row.get(1, Long.class)));
     }
 
     /** Users by the ids of their withdrawals. */

@@ -291,6 +291,14 @@ final class PageMoneySystemTest {
         }
     }
 
+    @Nested
+    final class Proposals extends PageProposalCases {
+        @Override
+        PageVenue venue() {
+            return venue;
+        }
+    }
+
     /** One action in its tab. In each round, it is to be executed exactly once. */
     private static final class Trial {
         private final Enum<?> name;

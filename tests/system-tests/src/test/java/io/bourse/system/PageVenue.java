@@ -69,11 +69,15 @@ final class PageVenue implements AutoCloseable {
 
     /** Lists a perpetual with steps of 1 and a leverage of 10, and returns its symbol. */
     String list() {
+        return list("USDC");
+    }
+
+    String list(final String quote) {
         final String base = "P" + markets.size();
-        final String market = base + "_USDC-PERP";
+        final String market = base + "_" + quote + "-PERP";
         exchange.operator().post("/api/v1/admin/assets", Map.of("symbol", base, "decimals", 2)).ok();
-        Await.until("the listing of " + market, PATIENCE, () -> exchange.operator().post("/api/v1/admin/perpetuals?quote=USDC" +
-            "&tick_size=1&step_size=1&price=100&brackets=0:10:50000&source_weights=1&resume_ms=0&mark_clamp_bps=0&base=" + base,
+        Await.until("the listing of " + market, PATIENCE, () -> exchange.operator().post("/api/v1/admin/perpetuals?base=" + base +
+            "&tick_size=1&step_size=1&price=100&brackets=0:10:50000&source_weights=1&resume_ms=0&mark_clamp_bps=0&quote=" + quote,
             Map.of()).isOk());
         markets.add(market);
         awaitIndex(market);

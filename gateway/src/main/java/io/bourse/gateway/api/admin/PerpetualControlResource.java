@@ -7,6 +7,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.NewOrderBuilder;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.api.rest.Done;
+import io.bourse.gateway.api.rest.PositionResource;
 import io.bourse.gateway.api.rest.UserLookup;
 import io.bourse.gateway.business.consent.Consents;
 import io.bourse.gateway.business.listings.ListingFields;
@@ -37,6 +38,7 @@ import static io.bourse.gateway.transport.identity.Access.OPERATE;
 /** The routes with which operators restrict or end a perpetual, or the position of a customer. */
 public final class PerpetualControlResource {
     private static final String PATH = "/api/v1/admin/perpetuals/{symbol}";
+    private static final Field SEEN_QUANTITY = Field.decimal("position_quantity");
 
     private final ClusterRequests cluster;
     private final Futures futures;
@@ -62,7 +64,7 @@ public final class PerpetualControlResource {
             Route.post(PATH + "/share-deficit", OPERATE, one(Done.class, this::shareDeficit)),
             Route.post(PATH + "/position-limit", OPERATE, one(Done.class, this::limit), customer,
                 Field.decimal("notional_limit")),
-            Route.post(PATH + "/close-position", OPERATE, one(ClosedPosition.class, this::close), customer));
+            Route.post(PATH + "/close-position", OPERATE, one(ClosedPosition.class, this::close), customer, SEEN_QUANTITY));
     }
 
     private Done restrict(final HttpCall call) {
@@ -126,6 +128,7 @@ public final class PerpetualControlResource {
         if (lots == 0) {
             throw TradingCode.REDUCE_ONLY_REJECTED.error("The customer has no position in this market.");
         }
+        PositionResource.requireAsSeen(call, SEEN_QUANTITY, lots, market::quantityText);
         consents.closePosition(call);
         final NewOrder order = new NewOrderBuilder(OrderType.MARKET, TimeInForce.IOC)
             .quantityLots(Math.min(Math.abs(lots), market.maxQuantityLots()))

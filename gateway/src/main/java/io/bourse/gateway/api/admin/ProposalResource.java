@@ -97,9 +97,15 @@ public final class ProposalResource {
     private List<Listed> list() {
         final ProposedPayments money = new ProposedPayments(catalogue, registry, users, futures);
         return Stream.of(requests(), payments(), corrections(), approvals()).flatMap(each -> each)
-            .sorted(Comparator.comparingLong(Proposal::timestamp))
-            .map(it -> new Listed(it, money.of(it.proposedRequest()).orElse(null),
-                money.position(it.proposedRequest()).orElse(null), money.deficit(it.proposedRequest()).orElse(null))).toList();
+            .sorted(Comparator.comparingLong(Proposal::timestamp)).map(it -> listed(it, money)).toList();
+    }
+
+    private Listed listed(final Proposal it, final ProposedPayments money) {
+        final String request = it.proposedRequest();
+        final ProposedPayments.AffectedPosition position = money.position(request).orElse(null);
+        return new Listed(position == null || position.isClosedBy(request) ? it : it.with(false, null),
+            money.of(request).orElse(null), position, money.deficit(request).orElse(null),
+            money.payers(request, overview).orElse(null));
     }
 
     private Stream<Proposal> requests() {
@@ -193,7 +199,8 @@ public final class ProposalResource {
 
     record Listed(
         @JsonUnwrapped Proposal proposal, @OrMissing ProposedPayments.Payment payment,
-        @OrMissing ProposedPayments.AffectedPosition affectedPosition, @OrMissing String deficit) {
+        @OrMissing ProposedPayments.AffectedPosition affectedPosition, @OrMissing String deficit,
+        @OrMissing ProposedPayments.AffectedCustomers affectedCustomers) {
     }
 
     record Controls(boolean isStrict) {

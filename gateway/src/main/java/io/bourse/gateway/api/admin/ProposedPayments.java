@@ -10,9 +10,12 @@ import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.trading.orders.IdempotencyIds;
 import io.bourse.gateway.transport.request.OrMissing;
 import io.bourse.gateway.transport.request.OrNull;
+import io.bourse.persistence.query.Overview;
 import io.netty.handler.codec.http.QueryStringDecoder;
 
+import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,6 +26,7 @@ import java.util.regex.Pattern;
 /** Finds out which money a proposed request moves. An instance serves one list, and reads each of its customers once. */
 final class ProposedPayments {
     private static final Pattern PATH = Pattern.compile("POST /api/v1/admin/(\\w+)/([^/]+)(.*)");
+    private static final int NAMED_PAYERS_MAX = 5;
 
     private final Map<UUID, Optional<Users.User>> customers = new HashMap<>();
     private final Catalogue catalogue;
@@ -79,6 +83,17 @@ final class ProposedPayments {
             .map(market -> market.quoteText(Math.max(0, -futures.market(market).mark().fund().equity())));
     }
 
+    /** Empty unless the request shares a deficit, which reaches everybody with money in the futures of its asset. */
+    Optional<AffectedCustomers> payers(final String request, final Overview overview) {
+        return perpetual(request, "/share-deficit").map(market -> {
+            final Overview.FuturesHolders all = overview.futuresHolders(market.quote().assetId(), NAMED_PAYERS_MAX);
+            final Map<Long, Overview.Person> people = overview.people(all.largestByAccountId().keySet());
+            return new AffectedCustomers(market.quote().symbol(), all.count(), market.quoteText(all.balance()),
+                all.largestByAccountId().entrySet().stream().map(it -> new Holder(people.get(it.getKey()).userId().toString(),
+                    people.get(it.getKey()).username(), market.quoteText(it.getValue()))).toList());
+        });
+    }
+
     private Optional<Instrument> perpetual(final String request, final String action) {
         final Matcher path = PATH.matcher(new QueryStringDecoder(request).path());
         return path.matches() && action.equals(path.group(3)) ? catalogue.find(path.group(2)) : Optional.empty();
@@ -131,6 +146,18 @@ final class ProposedPayments {
     }
 
     record AffectedPosition(String userId, @OrNull String username, boolean isBlocked, String positionQuantity) {
+        /** Whether it is open, and has the quantity that the request may name. */
+        boolean isClosedBy(final String request) {
+            final BigDecimal now = new BigDecimal(positionQuantity);
+            return now.signum() != 0 && new QueryStringDecoder(request).parameters().getOrDefault("position_quantity", List.of())
+                .stream().allMatch(seen -> new BigDecimal(seen).compareTo(now) == 0);
+        }
+    }
+
+    record AffectedCustomers(String asset, int customerCount, String futuresBalance, List<Holder> largestHolders) {
+    }
+
+    record Holder(String userId, @OrNull String username, String futuresBalance) {
     }
 
     /** The destination and the state of a withdrawal, or the payer of a booking. */

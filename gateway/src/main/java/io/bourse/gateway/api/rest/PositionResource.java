@@ -144,7 +144,8 @@ public final class PositionResource {
         return OrderResource.enter(orderEntry, call, market, new Parameters(order)).await();
     }
 
-    private static void requireAsSeen(final HttpCall call, final Field field, final long units, final LongFunction<String> text) {
+    /** Rejects a request whose field, if it has it, names another value than the present one. */
+    public static void requireAsSeen(final HttpCall call, final Field field, final long units, final LongFunction<String> text) {
         final String seen = call.parameters().text(field.name());
         if (seen != null && new BigDecimal(seen).compareTo(new BigDecimal(text.apply(units))) != 0) {
             throw changed(field, text.apply(units));
