@@ -129,7 +129,7 @@ final class PageSystemTest {
         trader.getByLabel("Stop at").fill("110");
         enter(trader, "Buy", "120", "1");
         assertThat(trader.locator("dialog")).containsText("does not lie between");
-        trader.locator("dialog").getByText("Back").click();
+        goBack(trader);
         trader.getByLabel("Take profit at").fill("165");
         trader.locator("#send").click();
         assertThat(notices(trader)).containsText("Its exits enter");
@@ -352,7 +352,7 @@ final class PageSystemTest {
         page.getByLabel("Trigger price").fill("180");
         enter(page, "Sell", "175", "1");
         assertThat(page.locator("dialog")).containsText("below it for a sell");
-        page.locator("dialog").getByText("Back").click();
+        goBack(page);
         page.getByLabel("Trigger price").fill("100");
         page.locator("#send").click();
         assertThat(notices(page)).containsText("and its stop are placed");
@@ -571,6 +571,12 @@ final class PageSystemTest {
         final String border = "[...document.querySelectorAll('.sides button')].map(e => getComputedStyle(e).borderWidth)";
         final List<?> borders = (List<?>) page.evaluate(border);
         assertNotEquals(borders.get(0), borders.get(1), "which side is chosen");
+    }
+
+    /** The dialog closes with the next frame. Until then, text for a field behind it would be lost. */
+    private static void goBack(final Page page) {
+        page.locator("dialog").getByText("Back").click();
+        assertThat(page.locator("dialog")).isHidden();
     }
 
     /** Moves the mouse down the chart until it is on the line of an order. */
