@@ -36,7 +36,7 @@ record MoneyAction(Page page, String route, IntConsumer fill, LongSupplier ledge
         };
         // A narrow page loads no chart.
         final Page page = venue.open(user, place, TraderPage.options(390, 844));
-        final Consumer<String> press = label -> page.locator("main button:text-is('" + label + "')").click();
+        final Consumer<String> press = label -> openDialog(page, label);
         final Runnable showPosition = () -> {
             if (user.position() == 0) {
                 user.post("futures/margin-mode?margin_mode=ISOLATED&market=" + perpetual);
@@ -104,6 +104,11 @@ record MoneyAction(Page page, String route, IntConsumer fill, LongSupplier ledge
     /** The line in which that form says what has gone wrong. */
     Locator problem() {
         return page.locator(page.locator("dialog[open]").count() > 0 ? "dialog .problem" : "#problem");
+    }
+
+    private static void openDialog(final Page page, final String button) {
+        page.locator("main button:text-is('" + button + "')").click();
+        assertThat(page.locator("dialog")).isVisible();
     }
 
     private static void marketOrder(final Page page) {
