@@ -308,8 +308,7 @@ public final class Gateway implements AutoCloseable {
         open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence, kind::kind))
             .start(cluster.requests()::isConnected);
         final CompatibleApi compatibleApi = wiring.compatibleApi(accountEvents);
-        final Router router = new Router(kind.guarded(wiring.routes()), backends.pages(), authenticator,
-            origins, compatibleApi::respond, workers, options.rateLimits());
+        final Router router = wiring.publicRouter(kind, backends.pages(), origins, compatibleApi);
 
         final StreamHub hub = new StreamHub(loops);
         final PolledStreams polled = open(new PolledStreams(hub, history));

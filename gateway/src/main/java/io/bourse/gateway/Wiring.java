@@ -89,6 +89,7 @@ import io.bourse.gateway.business.users.Registry;
 import io.bourse.gateway.business.users.Users;
 import io.bourse.gateway.trading.ClientSessions;
 import io.bourse.gateway.trading.books.PublicBars;
+import io.bourse.gateway.trading.books.WatchedMarketData;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.catalogue.Freshness;
 import io.bourse.gateway.trading.feed.EventFeed;
@@ -96,10 +97,12 @@ import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.trading.orders.OrderEntry;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.trading.reports.AccountFeeds;
+import io.bourse.gateway.transport.cache.ResponseCache;
 import io.bourse.gateway.transport.http.Origins;
 import io.bourse.gateway.transport.http.RateLimits;
 import io.bourse.gateway.transport.http.Route;
 import io.bourse.gateway.transport.http.Router;
+import io.bourse.gateway.transport.http.WebFile;
 import io.bourse.gateway.transport.http.WebPages;
 import io.bourse.gateway.transport.identity.Audit;
 import io.bourse.gateway.transport.identity.Authenticator;
@@ -121,6 +124,7 @@ import io.bourse.persistence.query.StoredOrders;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -145,6 +149,7 @@ public final class Wiring {
     private final SignUpLimit signUpLimit;
     private final ReadYourWrites readYourWrites;
     private final PublicBars publicBars;
+    private final ResponseCache cache;
     private final OrderEntry orderEntry;
     private final Custody custody;
     private final Futures futures;
@@ -170,7 +175,7 @@ public final class Wiring {
         this.workers = workers;
         this.authenticator = authenticator;
         isDemo = options.identity() == Identity.DEMO;
-        marketData = backends.marketData();
+        marketData = new WatchedMarketData(backends.marketData(), backends.freshness());
         storedOrders = backends.orders();
         history = backends.history();
         overview = backends.overview();
@@ -179,7 +184,8 @@ public final class Wiring {
         loginDelays = new LoginDelays(System::currentTimeMillis);
         signUpLimit = new SignUpLimit(options.signUpsPerHour(), System::currentTimeMillis);
         readYourWrites = new ReadYourWrites(cluster, registry, storedOrders);
-        publicBars = new PublicBars(history, freshness);
+        publicBars = new PublicBars(history, freshness, workers);
+        cache = new ResponseCache(() -> catalogue.version());
         orderEntry = new OrderEntry(cluster, history, clientIdLocks, readYourWrites);
         custody = new Custody(cluster, registry, overview, readYourWrites);
         futures = new Futures(cluster, catalogue, futuresTransfers);
@@ -212,7 +218,13 @@ public final class Wiring {
             new BackOfficeResource(catalogue, registry, users, storedOrders, overview, readYourWrites,
                 new Batches(registry, custody)));
         return new Router(kind.guarded(routes), WebPages.loadForOperators(options.brand()), authenticator, origins,
-            request -> null, workers, options.rateLimits());
+            request -> null, workers, options.rateLimits(), cache);
+    }
+
+    Router publicRouter(
+        final KindOfExchange kind, final Map<String, WebFile> pages, final Origins origins, final CompatibleApi compatibleApi) {
+        return new Router(
+            kind.guarded(routes()), pages, authenticator, origins, compatibleApi::respond, workers, options.rateLimits(), cache);
     }
 
     /** The private events of {@code /api/v3}. */
@@ -223,7 +235,7 @@ public final class Wiring {
     /** The endpoints of {@code /api/v3}. */
     public CompatibleApi compatibleApi(final AccountEvents events) {
         final RateLimits limits = new RateLimits(RequestWeights.WEIGHT_MAX, OrderCounts.MAX_10S);
-        return new CompatibleApi(workers, authenticator, limits, List.of(
+        return new CompatibleApi(workers, authenticator, limits, cache, List.of(
             new MarketEndpoints(catalogue, marketData, storedOrders, history, publicBars, isDemo)::addTo,
             new TickerEndpoints(catalogue, marketData, publicBars)::addTo,
             new AccountEndpoints(cluster, catalogue, registry, history, authenticator, readYourWrites)::addTo,
@@ -231,10 +243,10 @@ public final class Wiring {
             new OrderEndpoints(cluster, catalogue, storedOrders, history, readYourWrites, orderEntry, limits, events)::addTo,
             new OrderListEndpoints(cluster, catalogue, storedOrders, history, readYourWrites, orderEntry, limits, events)::addTo,
             new PastEndpoints(catalogue, history, readYourWrites)::addTo,
-            new FuturesMarketEndpoints(catalogue, futures, marketData, history)::addTo,
+            new FuturesMarketEndpoints(catalogue, futures, marketData, history, publicBars)::addTo,
             new FuturesAccountEndpoints(catalogue, futures, authenticator)::addTo,
             new FuturesOrderEndpoints(cluster, catalogue, storedOrders, orderEntry, limits, marketData, events)::addTo,
-            new FuturesStatisticsEndpoints(catalogue, history, publicBars)::addTo,
+            new FuturesStatisticsEndpoints(catalogue, publicBars)::addTo,
             new FuturesTransferEndpoints(catalogue, history, readYourWrites)::addTo,
             new FuturesPastEndpoints(catalogue, history, readYourWrites)::addTo));
     }

@@ -2,6 +2,7 @@ package io.bourse.marketdata;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.StoreVersions;
 import org.redisson.api.BatchOptions;
 import org.redisson.api.BatchResult;
 import org.redisson.api.RBatch;
@@ -16,11 +17,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -40,6 +43,19 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     private static final int SYMBOL_LENGTH_MAX = 18;
     private static final BatchOptions ATOMIC =
         BatchOptions.defaults().executionMode(BatchOptions.ExecutionMode.IN_MEMORY_ATOMIC);
+    /** Returns the checkpoint, and for each topic a hash of what its reads return. */
+    private static final String VERSIONS = """
+        local versions = {redis.call('GET', KEYS[1]) or ''}
+        for _, reads in ipairs(cjson.decode(ARGV[1])) do
+            local replies = {}
+            for i, read in ipairs(reads) do
+                local reply = redis.call(unpack(read))
+                replies[i] = type(reply) == 'table' and table.concat(reply, ',') or tostring(reply)
+            end
+            table.insert(versions, redis.sha1hex(table.concat(replies, ';')))
+        end
+        return table.concat(versions, ',')
+        """;
 
     private final RedissonClient redisson;
     private final Map<String, Definition> definitions = new ConcurrentHashMap<>();
@@ -103,15 +119,14 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
 
     @Override
     public List<long[]> bestPrices(final List<Instrument> instruments) {
-        final List<?> responses = instruments.isEmpty() ? List.of() : guarded(() -> {
-            final RBatch batch = redisson.createBatch(ATOMIC);
+        final List<?> responses = readAtomically(batch -> {
             for (final Instrument each : instruments) {
                 batch.getScoredSortedSet(RedisKeys.bids(each.symbol()), StringCodec.INSTANCE).valueRangeReversedAsync(0, 0);
                 batch.getScoredSortedSet(RedisKeys.asks(each.symbol()), StringCodec.INSTANCE).valueRangeAsync(0, 0);
             }
-            return batch.execute().getResponses();
         });
-        return responses.stream().map(MarketDataReader::texts)
+        requireFresh(eventSequence(responses.getFirst()));
+        return responses.stream().skip(1).map(MarketDataReader::texts)
             .map(best -> best.isEmpty() ? new long[2] : StoredNumbers.parse(best.getFirst(), 2)).gather(Gatherers.windowFixed(2))
             .map(sides -> new long[] {sides.getFirst()[0], sides.getFirst()[1], sides.getLast()[0], sides.getLast()[1]}).toList();
     }
@@ -119,16 +134,13 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     /** All books with all levels, read atomically. */
     public StoredBooks books() {
         final List<Instrument> instruments = instruments();
-        final List<?> responses = guarded(() -> {
-            final RBatch batch = redisson.createBatch(ATOMIC);
-            batch.getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).getAsync();
+        final List<?> responses = readAtomically(batch -> {
             for (final Instrument instrument : instruments) {
                 final String symbol = instrument.symbol();
                 batch.getScoredSortedSet(RedisKeys.trades(symbol), StringCodec.INSTANCE).valueRangeReversedAsync(0, 0);
                 batch.getScoredSortedSet(RedisKeys.bids(symbol), StringCodec.INSTANCE).valueRangeAsync(0, -1);
                 batch.getScoredSortedSet(RedisKeys.asks(symbol), StringCodec.INSTANCE).valueRangeAsync(0, -1);
             }
-            return batch.execute().getResponses();
         });
         final long eventSequence = eventSequence(responses.getFirst());
         if (eventSequence == 0) {
@@ -164,25 +176,32 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     public String ticker(final String symbol) {
         final List<?> responses = read(symbol, batch ->
             batch.getMap(RedisKeys.TICKERS, StringCodec.INSTANCE).getAsync(symbol));
-        final Instrument instrument = instrument(symbol, responses);
-        final Object ticker = responses.get(2);
-        return ticker == null ? emptyTicker(instrument) : PublicJson.object(ticker.toString()).toString();
+        return ticker(instrument(symbol, responses), responses.get(2));
     }
 
     @Override
     public String tickers() {
-        requireFresh(appliedEventSequence());
-        return guarded(() -> {
-            final Map<String, String> tickers =
-                redisson.<String, String>getMap(RedisKeys.TICKERS, StringCodec.INSTANCE).readAllMap();
-            final StringBuilder json = new StringBuilder(256).append('[');
-            for (final Instrument instrument : instruments()) {
-                final String ticker = tickers.get(instrument.symbol());
-                json.append(json.length() == 1 ? "" : ",")
-                    .append(ticker == null ? emptyTicker(instrument) : PublicJson.object(ticker).toString());
-            }
-            return json.append(']').toString();
+        final List<?> responses = readAtomically(batch -> {
+            batch.getMap(RedisKeys.INSTRUMENTS, StringCodec.INSTANCE).readAllMapAsync();
+            batch.getMap(RedisKeys.TICKERS, StringCodec.INSTANCE).readAllMapAsync();
         });
+        requireFresh(eventSequence(responses.getFirst()));
+        final Map<?, ?> tickers = (Map<?, ?>) responses.get(2);
+        return ((Map<?, ?>) responses.get(1)).entrySet().stream()
+            .map(each -> defined(each.getKey().toString(), each.getValue().toString()))
+            .sorted(Comparator.comparingInt(Instrument::instrumentId)).map(each -> ticker(each, tickers.get(each.symbol())))
+            .collect(Collectors.joining(",", "[", "]"));
+    }
+
+    @Override
+    public CompletableFuture<StoreVersions> versions(final List<MarketTopic> topics) {
+        final String reads = topics.stream().map(topic -> topic.reads().text()).collect(Collectors.joining(",", "[", "]"));
+        return redisson.getScript(StringCodec.INSTANCE)
+            .<String>evalAsync(RScript.Mode.READ_WRITE, VERSIONS, RScript.ReturnType.STRING, List.of(RedisKeys.CHECKPOINT), reads)
+            .toCompletableFuture().thenApply(text -> {
+                final List<String> parts = List.of(text.split(","));
+                return new StoreVersions(eventSequence(parts.getFirst()), parts.subList(1, parts.size()));
+            });
     }
 
     @Override
@@ -248,10 +267,17 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
         if (symbol == null || symbol.isEmpty() || symbol.length() > SYMBOL_LENGTH_MAX) {
             throw unknownSymbol(symbol);
         }
+        return readAtomically(batch -> {
+            batch.getMap(RedisKeys.INSTRUMENTS, StringCodec.INSTANCE).getAsync(symbol);
+            reads.accept(batch);
+        });
+    }
+
+    /** The first response is the checkpoint. */
+    private List<?> readAtomically(final Consumer<RBatch> reads) {
         return guarded(() -> {
             final RBatch batch = redisson.createBatch(ATOMIC);
             batch.getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).getAsync();
-            batch.getMap(RedisKeys.INSTRUMENTS, StringCodec.INSTANCE).getAsync(symbol);
             reads.accept(batch);
             final BatchResult<?> result = batch.execute();
             return result.getResponses();
@@ -264,7 +290,10 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
             definitions.remove(symbol);
             throw unknownSymbol(symbol);
         }
-        final String json = responses.get(1).toString();
+        return defined(symbol, responses.get(1).toString());
+    }
+
+    private Instrument defined(final String symbol, final String json) {
         final Definition known = definitions.get(symbol);
         if (known != null && known.json.equals(json)) {
             return known.instrument;
@@ -299,8 +328,9 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
         json.append(']');
     }
 
-    private static String emptyTicker(final Instrument instrument) {
-        return PublicJson.ticker(instrument.symbol(), Ticker.members(new PublicMarket(instrument), 0));
+    private static String ticker(final Instrument instrument, final Object stored) {
+        return stored != null ? PublicJson.object(stored.toString()).toString() :
+            PublicJson.ticker(instrument.symbol(), Ticker.members(new PublicMarket(instrument), 0));
     }
 
     private static List<String> texts(final Object response) {

@@ -2,8 +2,10 @@ package io.bourse.marketdata;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.StoreVersions;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What gateways read from Redis. {@link MarketDataReader} is the real one, and the simulator has a stand-in. Every read may
@@ -64,6 +66,9 @@ public interface MarketDataView {
 
     /** JSON array with the rolling 24-hour statistics of every instrument, ordered by instrument id. */
     String tickers();
+
+    /** Reads the versions of some topics atomically. It does not block once another read has succeeded. */
+    CompletableFuture<StoreVersions> versions(List<MarketTopic> topics);
 
     /**
      * Subscribes a listener to all updates of all streams. Returns immediately. The listener receives

@@ -60,6 +60,11 @@ public final class RequestDeadline {
         return sentNs;
     }
 
+    /** The ns until the client is told that the outcome is unknown. */
+    public long leftNs() {
+        return givenUpNs - System.nanoTime();
+    }
+
     long requiredNs() {
         return requiredNs;
     }

@@ -2,8 +2,10 @@ package io.bourse.deploy.warmup;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.StoreVersions;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataView;
+import io.bourse.marketdata.MarketTopic;
 import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.persistence.query.StoredOrders;
@@ -11,6 +13,7 @@ import io.bourse.persistence.query.StoredOrders;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Takes the place of Redis and PostgreSQL in a scratch exchange. It knows the market, but no prices and no past orders. */
 final class ScratchStores implements MarketDataView, StoredOrders {
@@ -53,6 +56,11 @@ final class ScratchStores implements MarketDataView, StoredOrders {
     @Override
     public String tickers() {
         throw noPrices();
+    }
+
+    @Override
+    public CompletableFuture<StoreVersions> versions(final List<MarketTopic> topics) {
+        return CompletableFuture.failedFuture(noPrices());
     }
 
     @Override

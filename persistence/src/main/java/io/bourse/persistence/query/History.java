@@ -2,6 +2,7 @@ package io.bourse.persistence.query;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.bourse.client.EventCheckpoint;
+import io.bourse.client.StoreVersions;
 import io.bourse.persistence.database.CheckpointTable;
 import io.bourse.persistence.database.KlineInterval;
 import io.bourse.persistence.database.Postgres;
@@ -387,6 +388,15 @@ public final class History implements AutoCloseable {
      */
     public List<NewBars> barsSince(final List<BarsRequest> requests, final long untilMs) {
         return klines.since(requests, untilMs);
+    }
+
+    /**
+     * Reads the versions of the bars of some markets atomically.
+     *
+     * @param instrumentIds the id 0 stands for all tables, and has a new version after every transaction
+     */
+    public StoreVersions barVersions(final List<Integer> instrumentIds) {
+        return dsl.connectionResult(connection -> BarVersions.read(connection, instrumentIds));
     }
 
     /** Checks the consistency of the tables and counts their rows. Scans all tables in one database snapshot. */

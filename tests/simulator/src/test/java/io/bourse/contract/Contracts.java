@@ -11,6 +11,7 @@ import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.tcp.EventLoops;
 import io.bourse.gateway.transport.tcp.ListeningPort;
 import io.bourse.marketdata.MarketDataReader;
+import io.bourse.marketdata.MarketTopic;
 import io.bourse.media.Core;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.BalancesReplyDecoder;
@@ -198,6 +199,9 @@ public final class Contracts implements AutoCloseable {
         rig.marketData().subscribe((stream, data) -> updates.add(stream));
         await(() -> rig.marketData().isSubscribed() && updates.contains(MarketDataReader.RECONNECT));
         final long resting = ok(cluster.newOrder(seller, 1, Side.SELL, limit("first", 100, 30))).subjectId();
+        await(() -> updates.contains("depth." + SYMBOL));
+        final List<String> firstVersion = bookVersion();
+        assertEquals(firstVersion, bookVersion());
         ok(cluster.newOrder(buyer, 1, Side.BUY, limit("filled", 100, 10)));
         ok(cluster.newOrder(buyer, 1, Side.BUY,
             order("amount", OrderType.MARKET, TimeInForce.IOC, 0, 0, 3_000, SelfTradePrevention.NONE)));
@@ -213,6 +217,7 @@ public final class Contracts implements AutoCloseable {
         await(() -> rig.orders().appliedEventSequence() >= last.eventSequence());
         await(() -> rig.marketData().appliedEventSequence() >= last.eventSequence());
         await(() -> updates.containsAll(List.of("trade." + SYMBOL, "depth." + SYMBOL)));
+        assertNotEquals(firstVersion, bookVersion());
 
         final List<String> observed = new ArrayList<>();
         for (final String id : List.of("first", "second", "third", "filled", "amount", "self", "cancelled", "pending", "none")) {
@@ -227,6 +232,10 @@ public final class Contracts implements AutoCloseable {
         observed.addAll(List.of(rig.marketData().depth(SYMBOL, 10), rig.marketData().depth(SYMBOL, 10, 95, 0),
             rig.marketData().assets().toString(), rig.marketData().instruments().toString()));
         return observed;
+    }
+
+    private List<String> bookVersion() {
+        return rig.marketData().versions(List.of(new MarketTopic(MarketTopic.Kind.BOOK, SYMBOL))).join().versions();
     }
 
     /** A replay delivers each packet at its computed position, again if it was not taken, and then follows new ones. */

@@ -1,8 +1,8 @@
 package io.bourse.gateway.api.binance;
 
-import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.business.users.Users.Scope;
-import io.bourse.gateway.transport.http.HttpLimits;
+import io.bourse.gateway.transport.cache.ResponseCache;
+import io.bourse.gateway.transport.http.Calls;
 import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.http.RateLimits;
 import io.bourse.gateway.transport.http.RawRequest;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -89,7 +88,8 @@ public final class CompatibleApi {
     private static final int LOG_IN_WEIGHT = 2;
 
     private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
-    private final Workers workers;
+    private final RequestMetrics metrics = new RequestMetrics();
+    private final Calls calls;
     private final Authenticator authenticator;
     private final SignedForms signedForms;
     private final RateLimits limits;
@@ -107,10 +107,20 @@ public final class CompatibleApi {
      * @param scope    required scope of the key; null for public data
      * @param isSigned whether the request is signed, or only names the key
      * @param handler  called on a virtual thread
+     * @param isShared whether all readers get the same body from the {@link ResponseCache}
      */
-    public record Endpoint(int weight, Scope scope, boolean isSigned, Handler handler) {
+    public record Endpoint(int weight, Scope scope, boolean isSigned, Handler handler, boolean isShared) {
+        Endpoint(final int weight, final Scope scope, final boolean isSigned, final Handler handler) {
+            this(weight, scope, isSigned, handler, false);
+        }
+
         Endpoint(final int weight, final Scope scope, final Handler handler) {
             this(weight, scope, scope != null, handler);
+        }
+
+        /** Public data that {@link #isShared}. The handler must report what it reads. */
+        static Endpoint shared(final int weight, final Handler handler) {
+            return new Endpoint(weight, null, false, handler, true);
         }
 
         /** A request that changes orders, with all its parameters. */
@@ -129,15 +139,15 @@ public final class CompatibleApi {
 
     /** Creates the API from groups of endpoints, each of which adds its own to the route table. */
     public CompatibleApi(
-        final Workers workers, final Authenticator authenticator, final RateLimits limits, final List<Consumer<Map<String,
-        Endpoint>>> groups) {
-        this.workers = workers;
+        final Workers workers, final Authenticator authenticator, final RateLimits limits, final ResponseCache cache,
+        final List<Consumer<Map<String, Endpoint>>> groups) {
+        calls = new Calls(workers, cache);
         this.authenticator = authenticator;
         this.limits = limits;
         signedForms = new SignedForms(authenticator, System::currentTimeMillis);
         groups.forEach(group -> group.accept(endpoints));
         endpoints.replaceAll((name, it) -> product(name) == Product.SPOT ? it :
-            new Endpoint(it.weight, it.scope, it.isSigned, call -> it.handler.handle(call.in(Product.PERPETUAL))));
+            new Endpoint(it.weight, it.scope, it.isSigned, call -> it.handler.handle(call.in(Product.PERPETUAL)), it.isShared));
     }
 
     /** The route table, by method and path. */
@@ -148,13 +158,14 @@ public final class CompatibleApi {
     /** Responds to a request within a deadline; null if the path does not belong to this API. Never completes exceptionally. */
     public CompletableFuture<HttpResponse> respond(final RawRequest request) {
         return PATHS.matcher(request.path()).matches() ? respond(request.routeMethod() + ' ' + request.path(),
-            request.network(), endpoint -> inTimeUnit(request, endpoint)) : null;
+            request.network(), () -> sharedKey(request), endpoint -> inTimeUnit(request, endpoint)) : null;
     }
 
     /** Responds to a request that was received as a message. Never completes exceptionally. */
     CompletableFuture<HttpResponse> respond(final SocketRequest request, final Product product) {
         final String name = (product == Product.SPOT ? MESSAGES : FUTURES_MESSAGES).getOrDefault(request.method(), "");
-        return respond(name, request.network(), endpoint -> handle(request, endpoint, name.startsWith("GET ")));
+        return respond(
+            name, request.network(), request.form()::sharedKey, endpoint -> handle(request, endpoint, name.startsWith("GET ")));
     }
 
     /**
@@ -187,8 +198,21 @@ public final class CompatibleApi {
         return ErrorCodes.response(RequestErrors.of(failure), false, Product.SPOT);
     }
 
+    /** It is null for a malformed request, whose handler reports the error. */
+    private static String sharedKey(final RawRequest request) {
+        try {
+            return (wantsMicroseconds(request) ? " in microseconds" : "") + Form.of(request).sharedKey();
+        } catch (final RequestError malformed) {
+            return null;
+        }
+    }
+
+    private static boolean wantsMicroseconds(final RawRequest request) {
+        return Microseconds.areWanted("X-MBX-TIME-UNIT", request.header("X-MBX-TIME-UNIT"));
+    }
+
     private HttpResponse inTimeUnit(final RawRequest request, final Endpoint endpoint) {
-        final boolean isInMicroseconds = Microseconds.areWanted("X-MBX-TIME-UNIT", request.header("X-MBX-TIME-UNIT"));
+        final boolean isInMicroseconds = wantsMicroseconds(request);
         final HttpResponse response = handle(request, endpoint);
         return !isInMicroseconds ? response : new HttpResponse(response.status(), response.contentType(),
             Json.bytes(Microseconds.of(new String(response.body(), StandardCharsets.UTF_8))), response.headers());
@@ -231,33 +255,32 @@ public final class CompatibleApi {
     }
 
     private CompletableFuture<HttpResponse> respond(
-        final String name, final String network,
+        final String name, final String network, final Supplier<String> sharedKey,
         final Function<Endpoint, HttpResponse> handling) {
         final long startNs = System.nanoTime();
         final Endpoint endpoint = endpoints.get(name);
         final String[] words = endpoint == null ? new String[]{"", ""} : name.split(" ");
-        return respond(name, endpoint, network, handling).thenApply(response -> {
-            RequestMetrics.onResponse(words[0], words[1], response.status(), startNs);
+        final String parameters = endpoint != null && endpoint.isShared ? sharedKey.get() : null;
+        return respond(name, endpoint, network, parameters == null ? null : name + parameters, handling).thenApply(response -> {
+            metrics.onResponse(words[0], words[1], response.status(), startNs);
             return response;
         });
     }
 
     private CompletableFuture<HttpResponse> respond(
-        final String name, final Endpoint endpoint, final String network,
+        final String name, final Endpoint endpoint, final String network, final String sharedKey,
         final Function<Endpoint, HttpResponse> handling) {
         final boolean isQuery = name.startsWith("GET ");
         try {
-            final long usedWeight = limits.weights().use(work(name, endpoint), network, endpoint == null ? 1 : endpoint.weight);
+            final Work work = work(name, endpoint);
+            final long usedWeight = limits.weights().use(work, network, endpoint == null ? 1 : endpoint.weight);
             if (endpoint == null) {
                 throw RequestCode.NOT_FOUND.error(name.isEmpty() ? "There is no such method." : "There is no " + name + ".");
             }
-            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.RESPONSE_DEADLINE_MS));
-            final Supplier<HttpResponse> inTime = () -> deadline.during(() -> handling.apply(endpoint));
-            return workers.submit(work(name, endpoint), network,
-                    () -> endpoint.scope == Scope.TRADE ? authenticator.inOneTrip(inTime) : inTime.get())
-                .orTimeout(HttpLimits.RESPONSE_DEADLINE_MS, TimeUnit.MILLISECONDS)
-                .handle((response, failure) ->
-                    failure == null ? response : failed(name, RequestErrors.of(failure, deadline), failure, isQuery))
+            final Supplier<HttpResponse> handler = () -> handling.apply(endpoint);
+            return calls.respond(work, network, sharedKey,
+                    endpoint.scope == Scope.TRADE ? () -> authenticator.inOneTrip(handler) : handler,
+                    (error, failure) -> failed(name, error, failure, isQuery))
                 .thenApply(response -> response.with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException failure) {
             return CompletableFuture.completedFuture(failed(name, RequestErrors.of(failure), failure, isQuery));

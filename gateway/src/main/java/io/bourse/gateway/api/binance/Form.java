@@ -71,6 +71,17 @@ final class Form {
             .getBytes(StandardCharsets.UTF_8);
     }
 
+    /** A text that is equal for two forms only if they ask for the same public data. */
+    String sharedKey() {
+        final StringBuilder key = new StringBuilder();
+        values.forEach((name, value) -> {
+            if (!COMMON.contains(name)) {
+                key.append('&').append(name.length()).append(' ').append(value.length()).append(' ').append(name).append(value);
+            }
+        });
+        return key.toString();
+    }
+
     private static RequestError tooMany() {
         return RequestCode.TOO_MANY_PARAMETERS.error("Too many parameters; expected at most '" +
             Parameters.QUERY_PARAMETERS_MAX + "'.");

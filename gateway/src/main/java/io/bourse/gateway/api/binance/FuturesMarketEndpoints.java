@@ -8,8 +8,10 @@ import io.bourse.client.perpetual.PerpetualTerms;
 import io.bourse.gateway.api.binance.CompatibleApi.Endpoint;
 import io.bourse.gateway.business.users.Users.Scope;
 import io.bourse.gateway.trading.books.KlineInterval;
+import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.Futures;
+import io.bourse.gateway.transport.cache.Inputs;
 import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.limits.OrderCounts;
 import io.bourse.gateway.transport.limits.RequestWeights;
@@ -43,13 +45,16 @@ public final class FuturesMarketEndpoints {
     private final Futures futures;
     private final MarketDataView marketData;
     private final History history;
+    private final PublicBars publicBars;
 
     public FuturesMarketEndpoints(
-        final Catalogue catalogue, final Futures futures, final MarketDataView marketData, final History history) {
+        final Catalogue catalogue, final Futures futures, final MarketDataView marketData, final History history,
+        final PublicBars publicBars) {
         this.catalogue = catalogue;
         this.futures = futures;
         this.marketData = marketData;
         this.history = history;
+        this.publicBars = publicBars;
     }
 
     /** Adds its routes. */
@@ -59,24 +64,24 @@ public final class FuturesMarketEndpoints {
         }
         share(endpoints, trade -> trade.put("isRPITrade", false), "trades", "historicalTrades");
         share(endpoints, trade -> trade.set("nq", trade.get("q")), "aggTrades");
-        share(endpoints, ticker -> ticker.put("time", System.currentTimeMillis()), "ticker/price", "ticker/bookTicker");
+        share(endpoints, ticker -> ticker.put("time", Inputs.clock("time")), "ticker/price", "ticker/bookTicker");
         endpoints.put("GET /fapi/v2/ticker/price", endpoints.get("GET /fapi/v1/ticker/price"));
         final Endpoint klines = endpoints.get("GET /api/v3/klines");
-        endpoints.put("GET /fapi/v1/continuousKlines", new Endpoint(klines.weight(), null, call -> {
+        endpoints.put("GET /fapi/v1/continuousKlines", Endpoint.shared(klines.weight(), call -> {
             call.form().choice("contractType", "PERPETUAL");
             return klines.handler().handle(call.with(call.form().with("symbol", call.form().required("pair"))));
         }));
         endpoints.put("GET /fapi/v1/insuranceBalance", new Endpoint(1, null, this::insurance));
         endpoints.put("GET /fapi/v1/exchangeInfo", new Endpoint(1, null, this::exchangeInfo));
-        endpoints.put("GET /fapi/v1/depth", new Endpoint(5, null, this::depth));
+        endpoints.put("GET /fapi/v1/depth", Endpoint.shared(5, this::depth));
         endpoints.put("GET /fapi/v1/premiumIndex", new Endpoint(1, null, this::premiumIndex));
         endpoints.put("GET /fapi/v1/openInterest", new Endpoint(1, null, this::openInterest));
         endpoints.put("GET /fapi/v1/fundingInfo", new Endpoint(1, null, call -> HttpResponse.ok(each(call, this::fundingInfo))));
         endpoints.put("GET /fapi/v1/fundingRate", new Endpoint(5, null, this::fundingRates));
-        endpoints.put("GET /fapi/v1/markPriceKlines", new Endpoint(5, null, call -> candles(call, "symbol", MarkSeries.MARK)));
-        endpoints.put("GET /fapi/v1/indexPriceKlines", new Endpoint(5, null, call -> candles(call, "pair", MarkSeries.INDEX)));
+        endpoints.put("GET /fapi/v1/markPriceKlines", Endpoint.shared(5, call -> candles(call, "symbol", MarkSeries.MARK)));
+        endpoints.put("GET /fapi/v1/indexPriceKlines", Endpoint.shared(5, call -> candles(call, "pair", MarkSeries.INDEX)));
         endpoints.put("GET /fapi/v1/premiumIndexKlines",
-            new Endpoint(5, null, call -> candles(call, "symbol", MarkSeries.PREMIUM)));
+            Endpoint.shared(5, call -> candles(call, "symbol", MarkSeries.PREMIUM)));
         endpoints.put("GET /fapi/v1/leverageBracket", new Endpoint(1, Scope.READ, call ->
             HttpResponse.ok(each(call, this::brackets))));
     }
@@ -85,7 +90,7 @@ public final class FuturesMarketEndpoints {
     private static void share(final Map<String, Endpoint> endpoints, final Consumer<ObjectNode> addition, final String... names) {
         for (final String name : names) {
             final Endpoint spot = endpoints.get("GET /api/v3/" + name);
-            endpoints.put("GET /fapi/v1/" + name, new Endpoint(spot.weight(), null, call -> {
+            endpoints.put("GET /fapi/v1/" + name, Endpoint.shared(spot.weight(), call -> {
                 final JsonNode body = Json.tree(new String(spot.handler().handle(call).body(), StandardCharsets.UTF_8));
                 (body.isArray() ? body : List.of(body)).forEach(entry -> addition.accept((ObjectNode) entry));
                 return HttpResponse.ok(body);
@@ -160,7 +165,7 @@ public final class FuturesMarketEndpoints {
     private HttpResponse depth(final Call call) {
         final ObjectNode depth = (ObjectNode) MarketEndpoints.depth(marketData, call.instrument(catalogue),
             call.form().limit(500, 1_000));
-        return HttpResponse.ok(depth.put("E", System.currentTimeMillis()).put("T", System.currentTimeMillis()));
+        return HttpResponse.ok(depth.put("E", Inputs.clock("E")).put("T", Inputs.clock("T")));
     }
 
     private HttpResponse premiumIndex(final Call call) {
@@ -220,8 +225,7 @@ public final class FuturesMarketEndpoints {
             throw RequestCode.UNKNOWN_INTERVAL.error("The shortest interval is 1m.");
         }
         final LongFunction<String> text = series == MarkSeries.PREMIUM ? Mark::rateText : ticks -> Spelling.price(it, ticks);
-        return HttpResponse.ok(history.futures().candles(it.instrumentId(), series, interval, window(call, 500, CANDLES_MAX))
-            .stream()
+        return HttpResponse.ok(publicBars.candles(it, series, interval, window(call, 500, CANDLES_MAX)).stream()
             .map(bar -> List.of(bar.startMs(), text.apply(bar.open()), text.apply(bar.high()), text.apply(bar.low()),
                 text.apply(bar.close()), "0", bar.endMs() - 1, "0", 0, "0", "0", "0")).toList());
     }

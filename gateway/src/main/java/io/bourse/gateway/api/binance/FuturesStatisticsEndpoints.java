@@ -8,7 +8,6 @@ import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.persistence.database.MarkSeries;
 import io.bourse.persistence.query.FuturesHistory;
-import io.bourse.persistence.query.History;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -24,31 +23,29 @@ public final class FuturesStatisticsEndpoints {
     private static final int RATIO_DECIMALS = 4;
 
     private final Catalogue catalogue;
-    private final History history;
     private final PublicBars publicBars;
 
-    public FuturesStatisticsEndpoints(final Catalogue catalogue, final History history, final PublicBars publicBars) {
+    public FuturesStatisticsEndpoints(final Catalogue catalogue, final PublicBars publicBars) {
         this.catalogue = catalogue;
-        this.history = history;
         this.publicBars = publicBars;
     }
 
     /** Adds its routes. */
     public void addTo(final Map<String, Endpoint> endpoints) {
-        endpoints.put("GET /futures/data/openInterestHist", new Endpoint(5, null, this::openInterest));
-        endpoints.put("GET /futures/data/takerlongshortRatio", new Endpoint(5, null, this::takerVolumes));
+        endpoints.put("GET /futures/data/openInterestHist", Endpoint.shared(5, this::openInterest));
+        endpoints.put("GET /futures/data/takerlongshortRatio", Endpoint.shared(5, this::takerVolumes));
     }
 
     private HttpResponse openInterest(final Call call) {
         final Instrument it = call.instrument(catalogue);
-        final List<FuturesHistory.Candle> lots = history.futures().candles(it.instrumentId(), MarkSeries.OPEN_INTEREST,
+        final List<FuturesHistory.Candle> lots = publicBars.candles(it, MarkSeries.OPEN_INTEREST,
             period(call), FuturesMarketEndpoints.window(call, ROWS, ROWS_MAX));
         if (lots.isEmpty()) {
             return HttpResponse.ok(List.of());
         }
         final FuturesHistory.Window same = new FuturesHistory.Window(TimeUnit.MILLISECONDS.toNanos(lots.getFirst().startMs()),
             TimeUnit.MILLISECONDS.toNanos(lots.getLast().startMs()), true, ROWS_MAX);
-        final Map<Long, Long> markTicks = history.futures().candles(it.instrumentId(), MarkSeries.MARK, period(call), same)
+        final Map<Long, Long> markTicks = publicBars.candles(it, MarkSeries.MARK, period(call), same)
             .stream().collect(Collectors.toMap(FuturesHistory.Candle::startMs, FuturesHistory.Candle::open));
         return HttpResponse.ok(lots.stream().map(row -> Json.object("symbol", MarketEndpoints.symbol(it),
             "sumOpenInterest", it.quantityText(row.open()), "CMCCirculatingSupply", "0", "timestamp", row.startMs(),

@@ -8,6 +8,7 @@ import io.bourse.gateway.trading.books.KlineInterval;
 import io.bourse.gateway.trading.books.PublicBars;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.ReadYourWrites;
+import io.bourse.gateway.transport.cache.Inputs;
 import io.bourse.gateway.transport.http.HttpResponse;
 import io.bourse.gateway.transport.limits.OrderCounts;
 import io.bourse.gateway.transport.limits.RequestWeights;
@@ -59,15 +60,15 @@ public final class MarketEndpoints {
         endpoints.put("GET /api/v3/ping", new Endpoint(1, null, call -> HttpResponse.ok(Map.of())));
         endpoints.put("GET /api/v3/time",
             new Endpoint(1, null, call -> HttpResponse.ok(Json.object("serverTime", System.currentTimeMillis()))));
-        endpoints.put("GET /api/v3/exchangeInfo", new Endpoint(20, null, this::exchangeInfo));
-        endpoints.put("GET /api/v3/executionRules", new Endpoint(2, null, call -> HttpResponse.ok(Json.object(
+        endpoints.put("GET /api/v3/exchangeInfo", Endpoint.shared(20, this::exchangeInfo));
+        endpoints.put("GET /api/v3/executionRules", Endpoint.shared(2, call -> HttpResponse.ok(Json.object(
             "symbolRules", instruments(catalogue, call).stream().map(MarketEndpoints::executionRules).toList()))));
-        endpoints.put("GET /api/v3/depth", new Endpoint(5, null, this::depth));
-        endpoints.put("GET /api/v3/trades", new Endpoint(25, null, this::trades));
-        endpoints.put("GET /api/v3/aggTrades", new Endpoint(4, null, this::aggregateTrades));
-        endpoints.put("GET /api/v3/historicalTrades", new Endpoint(25, null, this::historicalTrades));
-        endpoints.put("GET /api/v3/klines", new Endpoint(2, null, this::klines));
-        endpoints.put("GET /api/v3/uiKlines", new Endpoint(2, null, this::klines));
+        endpoints.put("GET /api/v3/depth", Endpoint.shared(5, this::depth));
+        endpoints.put("GET /api/v3/trades", Endpoint.shared(25, this::trades));
+        endpoints.put("GET /api/v3/aggTrades", Endpoint.shared(4, this::aggregateTrades));
+        endpoints.put("GET /api/v3/historicalTrades", Endpoint.shared(25, this::historicalTrades));
+        endpoints.put("GET /api/v3/klines", Endpoint.shared(2, this::klines));
+        endpoints.put("GET /api/v3/uiKlines", Endpoint.shared(2, this::klines));
         // Clients also request the markets of inverse futures and shares; there are none.
         for (final String others : List.of("dapi/v1", "sapi/v1/equity/market")) {
             endpoints.put("GET /" + others + "/exchangeInfo",
@@ -87,7 +88,7 @@ public final class MarketEndpoints {
         final boolean showsSets = call.form().flag("showPermissionSets", true);
         return HttpResponse.ok(Json.object(
             "timezone", "UTC",
-            "serverTime", System.currentTimeMillis(),
+            "serverTime", Inputs.clock("serverTime"),
             "rateLimits", List.of(
                 LimitTexts.limit("REQUEST_WEIGHT", "MINUTE", 1, RequestWeights.WEIGHT_MAX),
                 LimitTexts.limit("ORDERS", "SECOND", 10, OrderCounts.MAX_10S),

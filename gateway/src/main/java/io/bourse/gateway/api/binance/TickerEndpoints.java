@@ -32,12 +32,12 @@ public final class TickerEndpoints {
     }
 
     public void addTo(final Map<String, Endpoint> endpoints) {
-        endpoints.put("GET /api/v3/ticker/24hr", new Endpoint(2, null, call -> all(call, tickers::day)));
-        endpoints.put("GET /api/v3/ticker/price", new Endpoint(2, null, call -> all(call, tickers::price)));
-        endpoints.put("GET /api/v3/ticker/bookTicker", new Endpoint(2, null, call -> all(call, tickers::best)));
-        endpoints.put("GET /api/v3/ticker", new Endpoint(4, null, this::window));
-        endpoints.put("GET /api/v3/ticker/tradingDay", new Endpoint(4, null, this::tradingDay));
-        endpoints.put("GET /api/v3/avgPrice", new Endpoint(2, null, call -> {
+        endpoints.put("GET /api/v3/ticker/24hr", Endpoint.shared(2, call -> all(call, tickers::day)));
+        endpoints.put("GET /api/v3/ticker/price", Endpoint.shared(2, call -> all(call, tickers::price)));
+        endpoints.put("GET /api/v3/ticker/bookTicker", Endpoint.shared(2, call -> all(call, tickers::best)));
+        endpoints.put("GET /api/v3/ticker", Endpoint.shared(4, this::window));
+        endpoints.put("GET /api/v3/ticker/tradingDay", Endpoint.shared(4, this::tradingDay));
+        endpoints.put("GET /api/v3/avgPrice", Endpoint.shared(2, call -> {
             call.form().required("symbol");
             return all(call, tickers::average);
         }));

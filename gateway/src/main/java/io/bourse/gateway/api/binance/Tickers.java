@@ -2,6 +2,7 @@ package io.bourse.gateway.api.binance;
 
 import io.bourse.client.Instrument;
 import io.bourse.gateway.trading.books.PublicBars;
+import io.bourse.gateway.transport.cache.Inputs;
 import io.bourse.gateway.transport.request.Json;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.History;
@@ -59,7 +60,7 @@ final class Tickers {
         response.putAll(Json.object(
             "openPrice", ticker.path("firstPrice"), "highPrice", ticker.path("high"), "lowPrice", ticker.path("low"),
             "volume", ticker.path("volume"), "quoteVolume", ticker.path("quoteVolume"),
-            "openTime", nowMs - DAY_MS, "closeTime", nowMs,
+            "openTime", Inputs.clock("openTime", nowMs, -DAY_MS), "closeTime", Inputs.clock("closeTime", nowMs, 0),
             "firstId", ticker.path("firstTradeId"), "lastId", ticker.path("lastTradeId"), "count", ticker.path("trades")));
         return spelled(instrument, response);
     }
@@ -89,7 +90,7 @@ final class Tickers {
             "highPrice", instrument.priceText(traded.stream().mapToLong(KlineRow::highTicks).max().orElse(closeTicks)),
             "lowPrice", instrument.priceText(traded.stream().mapToLong(KlineRow::lowTicks).min().orElse(closeTicks)),
             "lastPrice", instrument.priceText(closeTicks), "volume", volume, "quoteVolume", quoteVolume,
-            "openTime", fromMs, "closeTime", System.currentTimeMillis(),
+            "openTime", fromMs, "closeTime", Inputs.clock("closeTime"),
             "firstId", own.isEmpty() ? -1 : own.getFirst().firstTradeId(),
             "lastId", own.isEmpty() ? -1 : own.getLast().lastTradeId(), "count", count));
     }

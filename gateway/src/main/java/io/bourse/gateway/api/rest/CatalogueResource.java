@@ -27,8 +27,8 @@ public final class CatalogueResource {
 
     public List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/markets", PUBLIC, many(Market.class, this::markets), WITH_PERPETUALS),
-            Route.get("/api/v1/assets", PUBLIC, many(ListedAsset.class, this::assets)));
+            Route.get("/api/v1/markets", PUBLIC, many(Market.class, this::markets), WITH_PERPETUALS).shared(),
+            Route.get("/api/v1/assets", PUBLIC, many(ListedAsset.class, this::assets)).shared());
     }
 
     private List<Market> markets(final HttpCall call) {

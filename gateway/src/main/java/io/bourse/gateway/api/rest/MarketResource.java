@@ -67,15 +67,14 @@ public final class MarketResource {
     public List<Route> routes() {
         return List.of(
             Route.get("/api/v1/depth", PUBLIC, new Responder(Depth.class, Form.OBJECT, this::depth), Field.text("symbol"),
-                Field.integer("limit"), Field.decimal("bids_below"), Field.decimal("asks_above")),
-            Route.get("/api/v1/books", PUBLIC, many(Book.class, this::books)),
+                Field.integer("limit"), Field.decimal("bids_below"), Field.decimal("asks_above")).shared(),
+            Route.get("/api/v1/books", PUBLIC, many(Book.class, this::books)).shared(),
             Route.get("/api/v1/trades", PUBLIC, new Responder(Trade.class, Form.LIST, this::trades), Field.text("symbol"),
-                Field.integer("limit"), Field.integer("before")),
+                Field.integer("limit"), Field.integer("before")).shared(),
             Route.get("/api/v1/klines", PUBLIC, many(Bar.class, this::klines), Field.text("symbol"), Field.text("interval"),
-                Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit")),
+                Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit")).shared(),
             Route.get("/api/v1/tickers", PUBLIC, new Responder(Ticker.class, Form.OBJECT_OR_LIST, this::tickers),
-                CatalogueResource.WITH_PERPETUALS,
-                Field.text("symbol")));
+                CatalogueResource.WITH_PERPETUALS, Field.text("symbol")).shared());
     }
 
     private HttpResponse depth(final HttpCall call) {

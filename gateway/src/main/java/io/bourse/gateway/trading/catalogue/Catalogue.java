@@ -77,7 +77,7 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
     private volatile boolean hasMissedRedis;
     private MarketCursor cursor = MarketCursor.DEFINITIONS;
-    private volatile Contents contents = new Contents(Map.of(), Map.of(), 0);
+    private volatile Contents contents = new Contents(Map.of(), Map.of(), 0, 0);
 
     /** Creates an empty catalogue; {@link #refresh} fills it. */
     public Catalogue(final MarketDataView reader, final Workers workers) {
@@ -226,6 +226,11 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
     /** Whether the catalogue is complete. Before that, a name that it lacks may still exist. */
     public boolean isRead() {
         return coverage.isComplete();
+    }
+
+    /** A number that rises with every change; negative while the catalogue is incomplete. */
+    public long version() {
+        return isRead() ? contents.version : -1;
     }
 
     /** Done as soon as the catalogue is complete. Fails with NOT_READY if that takes too long. */
@@ -420,7 +425,7 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
         retain(next.assets, removedAssetIds, Asset::symbol);
         retain(next.instruments, removedInstrumentIds, Instrument::symbol);
         final Contents former = contents;
-        contents = new Contents(next.assets, next.instruments, eventSequence);
+        contents = new Contents(next.assets, next.instruments, eventSequence, former.version + 1);
         former.replaced.complete(null);
     }
 
@@ -449,10 +454,13 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
         private final boolean hasPerpetuals;
         private final Map<String, Instrument> bySymbol;
         private final long eventSequence;
+        private final long version;
         private final CompletableFuture<Void> replaced = new CompletableFuture<>();
 
         private Contents(
-            final Map<Integer, Asset> assets, final Map<Integer, Instrument> instruments, final long eventSequence) {
+            final Map<Integer, Asset> assets, final Map<Integer, Instrument> instruments, final long eventSequence,
+            final long version) {
+            this.version = version;
             this.assets = assets;
             this.instruments = instruments;
             this.eventSequence = eventSequence;
@@ -462,7 +470,7 @@ public final class Catalogue implements ClusterEventListener, MarketLoader {
         }
 
         private Contents copy() {
-            return new Contents(new TreeMap<>(assets), new TreeMap<>(instruments), eventSequence);
+            return new Contents(new TreeMap<>(assets), new TreeMap<>(instruments), eventSequence, version);
         }
     }
 }

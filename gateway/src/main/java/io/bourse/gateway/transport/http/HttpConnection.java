@@ -9,11 +9,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
-import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.ReferenceCountUtil;
@@ -21,9 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.Date;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -39,6 +33,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private final RequestDeadlines deadlines;
     private final WebSocketUpgrade upgrade;
     private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>();
+    private final ResponseMessages messages = new ResponseMessages();
     private ChannelHandlerContext context;
     private boolean isLast;
     private boolean isContinueExpected;
@@ -187,7 +182,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             final Exchange exchange = exchanges.poll();
             isLast |= isEndedByDrain() && exchanges.isEmpty();
             final boolean isClosing = isLast && exchanges.isEmpty();
-            final ChannelFuture future = context.write(message(exchange, isClosing));
+            final boolean isHead = exchange.request != null && "HEAD".equals(exchange.request.method());
+            final ChannelFuture future = context.write(messages.of(exchange.response, isHead, isClosing));
             written = true;
             if (isClosing) {
                 future.addListener(ignored -> linger());
@@ -221,29 +217,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             channel.shutdownOutput();
         }
         context.executor().schedule(() -> context.close(), HttpLimits.LINGER_MS, TimeUnit.MILLISECONDS);
-    }
-
-    private static FullHttpResponse message(final Exchange exchange, final boolean isClosing) {
-        final HttpResponse response = exchange.response;
-        final boolean isHead = exchange.request != null && "HEAD".equals(exchange.request.method());
-        final FullHttpResponse message = new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()),
-            isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(response.body()));
-        message.headers()
-            .set(HttpHeaderNames.CONTENT_TYPE, response.contentType())
-            .set("X-Content-Type-Options", "nosniff")
-            .set("Referrer-Policy", "no-referrer")
-            .set(HttpHeaderNames.DATE, DateFormatter.format(Date.from(Instant.now())));
-        if (response.status() != 204) {
-            message.headers().set(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
-        }
-        response.headers().forEach((name, value) -> message.headers().set(name, value));
-        if (isClosing) {
-            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        } else {
-            message.headers().set("Keep-Alive", "timeout=" + HttpLimits.KEEP_ALIVE_ANNOUNCED_SECONDS);
-        }
-        return message;
     }
 
     private static final class Exchange {

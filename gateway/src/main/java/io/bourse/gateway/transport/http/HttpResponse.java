@@ -30,7 +30,12 @@ public record HttpResponse(int status, String contentType, byte[] body, Map<Stri
 
     /** A response with status 200 and this JSON text. */
     public static HttpResponse jsonText(final String text) {
-        return new HttpResponse(200, JSON, text.getBytes(StandardCharsets.UTF_8), NO_STORE);
+        return jsonBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The same for a text in UTF-8. */
+    public static HttpResponse jsonBytes(final byte[] body) {
+        return new HttpResponse(200, JSON, body, NO_STORE);
     }
 
     /** The JSON body, for use as a part of another response. */

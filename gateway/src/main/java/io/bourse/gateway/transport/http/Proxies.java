@@ -69,7 +69,7 @@ public final class Proxies {
      * @throws RequestError if a trusted proxy sends something that is not an address
      */
     String client(final String remoteAddress, final HttpHeaders headers) {
-        if (isProxyProtocol()) {
+        if (isProxyProtocol() || networks.isEmpty()) {
             return remoteAddress;
         }
         String client = remoteAddress;

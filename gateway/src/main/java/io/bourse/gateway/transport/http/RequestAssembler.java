@@ -40,6 +40,9 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private HttpRequest head;
     private boolean isRefused;
+    /** These are null until the first request. */
+    private String acceptedHost;
+    private String peer;
 
     RequestAssembler(
         final Origins origins, final Proxies proxies, final RequestDeadlines deadlines, final HttpConnection connection) {
@@ -123,9 +126,12 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
             head = null;
             body.reset();
             deadlines.onRequest();
+            if (peer == null) {
+                peer = ConnectionLimiter.address(ctx);
+            }
             // Trailers are dropped: merged into the headers, they could change what was already checked.
             connection.onRequest(new RawRequest(request.method().name(), request.uri(), request.headers(), whole,
-                proxies.client(ConnectionLimiter.address(ctx), request.headers()), HttpUtil.isKeepAlive(request)));
+                proxies.client(peer, request.headers()), HttpUtil.isKeepAlive(request)));
         }
     }
 
@@ -155,9 +161,13 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
         if (hosts.size() > 1 || hosts.isEmpty() && HttpVersion.HTTP_1_1.equals(version)) {
             throw RequestCode.BAD_HOST.error("There must be exactly one header Host.");
         }
-        if (!hosts.isEmpty() && !origins.isHost(hosts.getFirst())) {
+        if (hosts.isEmpty() || hosts.getFirst().equals(acceptedHost)) {
+            return;
+        }
+        if (!origins.isHost(hosts.getFirst())) {
             throw RequestCode.BAD_HOST.error("The header Host does not name this gateway.");
         }
+        acceptedHost = hosts.getFirst();
     }
 
     private static void checkFraming(final HttpHeaders headers, final HttpVersion version) {

@@ -50,10 +50,10 @@ final class RequestDecoder extends HttpRequestDecoder {
     }
 
     private void findFold(final ByteBuf buffer, final int begin, final int end) {
-        for (int i = begin; i < end; i++) {
-            final byte b = buffer.getByte(i);
+        buffer.forEachByte(begin, end - begin, b -> {
             isFolded |= isLineEnd && (b == ' ' || b == '\t');
             isLineEnd = b == '\n';
-        }
+            return true;
+        });
     }
 }

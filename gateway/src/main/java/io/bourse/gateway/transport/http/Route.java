@@ -1,5 +1,6 @@
 package io.bourse.gateway.transport.http;
 
+import io.bourse.gateway.transport.cache.ResponseCache;
 import io.bourse.gateway.transport.identity.Access;
 import io.bourse.gateway.transport.limits.Work;
 import io.bourse.gateway.transport.request.Field;
@@ -20,10 +21,11 @@ import java.util.Map;
  * @param response        what it responds with; null is allowed only outside of {@code /api/v1}
  * @param failureStatus value of the field {@code status} in errors; null for none
  * @param handler       called on a virtual thread
+ * @param isShared      whether all readers get the same body from the {@link ResponseCache}
  */
 public record Route(
     String method, String path, Access access, Body body, Map<String, Field> fields, Responder response,
-    String failureStatus, Handler handler) {
+    String failureStatus, Handler handler, boolean isShared) {
     /** Lets the caller act as one of its sub-accounts. All READ and TRADE routes have this field. */
     public static final Field SUB_ACCOUNT = Field.text("sub_account");
     /** Makes retries of a request for new orders safe, even after the orders have ended. */
@@ -63,17 +65,22 @@ public record Route(
 
     /** Returns a copy with an optional body. */
     public Route optionalBody() {
-        return new Route(method, path, access, Body.OPTIONAL, fields, response, failureStatus, handler);
+        return new Route(method, path, access, Body.OPTIONAL, fields, response, failureStatus, handler, isShared);
     }
 
     /** Returns a copy with a field {@code status} in its errors. */
     public Route failing(final String status) {
-        return new Route(method, path, access, body, fields, response, status, handler);
+        return new Route(method, path, access, body, fields, response, status, handler, isShared);
     }
 
     /** Returns a copy with another handler. */
     public Route with(final Handler newHandler) {
-        return new Route(method, path, access, body, fields, response, failureStatus, newHandler);
+        return new Route(method, path, access, body, fields, response, failureStatus, newHandler, isShared);
+    }
+
+    /** Returns a copy that {@link #isShared}. Its handler must respond with plain JSON, and report what it reads. */
+    public Route shared() {
+        return new Route(method, path, access, body, fields, response, failureStatus, handler, true);
     }
 
     /** Whether calls are audited: they change accounts or the exchange, not only orders and money of the caller. */
@@ -128,7 +135,7 @@ public record Route(
         final String method, final String path, final Access access, final Body body, final Handler handler,
         final Field... fields) {
         return new Route(method, path, access, body, byName(method, access, fields),
-            handler instanceof final Responder responding ? responding : null, null, handler);
+            handler instanceof final Responder responding ? responding : null, null, handler, false);
     }
 
     private static Map<String, Field> byName(final String method, final Access access, final Field... fields) {

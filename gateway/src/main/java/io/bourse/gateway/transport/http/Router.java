@@ -1,6 +1,7 @@
 package io.bourse.gateway.transport.http;
 
 import io.bourse.client.cluster.RequestDeadline;
+import io.bourse.gateway.transport.cache.ResponseCache;
 import io.bourse.gateway.transport.identity.Access;
 import io.bourse.gateway.transport.identity.Authenticator;
 import io.bourse.gateway.transport.identity.Principal;
@@ -45,7 +46,8 @@ public final class Router {
     private final Map<String, WebFile> pages;
     private final Authenticator authenticator;
     private final Origins origins;
-    private final Workers workers;
+    private final Calls calls;
+    private final RequestMetrics metrics = new RequestMetrics();
     private final RateLimits limits;
     private final Function<RawRequest, CompletableFuture<HttpResponse>> compatibleApi;
 
@@ -57,13 +59,14 @@ public final class Router {
      * @param compatibleApi responds to requests for its own paths, and returns null for others
      * @param workers       run the handlers
      * @param limits        of the routes
+     * @param cache         of the shared routes
      */
     public Router(
         final List<Route> routes, final Map<String, WebFile> pages, final Authenticator authenticator,
         final Origins origins, final Function<RawRequest, CompletableFuture<HttpResponse>> compatibleApi,
-        final Workers workers, final RateLimits limits) {
+        final Workers workers, final RateLimits limits, final ResponseCache cache) {
         this.limits = limits;
-        this.workers = workers;
+        calls = new Calls(workers, cache);
         this.compatibleApi = compatibleApi;
         this.routesByPath = routes.stream().filter(route -> !route.isTemplate()).collect(Collectors.groupingBy(Route::path));
         this.templates = routes.stream().filter(Route::isTemplate).toList();
@@ -92,12 +95,11 @@ public final class Router {
             }
             final Work work = route.work(request.body());
             final long usedWeight = limits.weights().use(work, request.network(), route.weight());
-            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.RESPONSE_DEADLINE_MS));
-            final Supplier<HttpResponse> handling = () -> deadline.during(() -> respond(request, route, work, pathValues));
-            return workers.submit(work, request.network(),
-                    () -> route.changesOrders() ? authenticator.inOneTrip(handling) : handling.get())
-                .orTimeout(HttpLimits.RESPONSE_DEADLINE_MS, TimeUnit.MILLISECONDS)
-                .handle((response, ex) -> ex == null ? response : failed(RequestErrors.of(ex, deadline), ex, route))
+            final Supplier<HttpResponse> handling = () -> respond(request, route, work, pathValues);
+            final String sharedKey = route.isShared() && request.body().length == 0 ? request.target() : null;
+            return calls.respond(work, request.network(), sharedKey,
+                    route.changesOrders() ? () -> authenticator.inOneTrip(handling) : handling,
+                    (error, ex) -> failed(error, ex, route))
                 .thenApply(response ->
                     responded(request, route, startNs, response).with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException ex) {
@@ -107,8 +109,7 @@ public final class Router {
     }
 
     private HttpResponse responded(final RawRequest request, final Route route, final long startNs, final HttpResponse response) {
-        RequestMetrics.onResponse(
-            route == null ? "" : route.method(), route == null ? "" : route.path(), response.status(), startNs);
+        metrics.onResponse(route == null ? "" : route.method(), route == null ? "" : route.path(), response.status(), startNs);
         return origins.allow(request, response);
     }
 

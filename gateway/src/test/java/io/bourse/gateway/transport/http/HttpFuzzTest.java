@@ -111,7 +111,7 @@ public final class HttpFuzzTest {
         final Router router = new Router(List.of(), Map.of(), null, ORIGINS, request -> {
             requests.add(request.method() + ' ' + request.target() + Arrays.toString(request.body()));
             return API.respond(request);
-        }, WORKERS, RateLimits.none());
+        }, WORKERS, RateLimits.none(), null);
         final EmbeddedChannel channel = new EmbeddedChannel();
         final StreamHub hub = new StreamHub(channel.eventLoop());
         final PolledStreams polled = new PolledStreams(hub, null);

@@ -85,7 +85,7 @@ class HttpProtocolTest {
         final Map<String, WebFile> pages = Map.of("/", new WebFile("text/html", new byte[]{'x'}, Map.of()));
         return HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new HttpServer.Connections(
-                new Router(routes, pages, null, origins, request -> null, new Workers(), RateLimits.none()), origins,
+                new Router(routes, pages, null, origins, request -> null, new Workers(), RateLimits.none(), null), origins,
                 new NoUpgrade(), timing, new ConnectionLimiter(connectionsPerAddressMax), Proxies.NONE, null));
     }
 

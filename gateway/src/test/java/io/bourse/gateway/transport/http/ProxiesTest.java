@@ -145,7 +145,7 @@ class ProxiesTest {
         final List<Route> routes = List.of(Route.get("/who", Access.PUBLIC, call ->
             HttpResponse.ok(Json.object("address", call.request().remoteAddress()))));
         return HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            new Router(routes, Map.of(), null, origins, request -> null, new Workers(), RateLimits.none()), origins,
+            new Router(routes, Map.of(), null, origins, request -> null, new Workers(), RateLimits.none(), null), origins,
             new HttpProtocolTest.NoUpgrade(), 1, proxies, tls);
     }
 

@@ -66,7 +66,7 @@ class SmugglingTest {
         final Router router = new Router(List.of(), Map.of(), null, origins, request -> {
             executed.add(request);
             return CompletableFuture.completedFuture(HttpResponse.jsonText(request.target()));
-        }, null, RateLimits.none());
+        }, null, RateLimits.none(), null);
         final EventLoops loops = EventLoops.create(1, "test-http");
         try (HttpServer server = HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), router,
             origins, new HttpProtocolTest.NoUpgrade(), 1_000, Proxies.NONE, null)) {

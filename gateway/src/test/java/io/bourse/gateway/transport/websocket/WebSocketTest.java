@@ -72,7 +72,7 @@ public class WebSocketTest {
         define(catalogue);
         final Origins origins = new Origins(Set.of(), true);
         server = HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            new Router(List.of(), Map.of(), null, origins, request -> null, new Workers(), RateLimits.none()), origins,
+            new Router(List.of(), Map.of(), null, origins, request -> null, new Workers(), RateLimits.none(), null), origins,
             new WebSocketServer(hub, catalogue, null, streams(catalogue), null, origins), 100, Proxies.NONE,
             null);
     }

@@ -3,10 +3,12 @@ package io.bourse.simulator.store;
 import io.bourse.client.Asset;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.Instrument;
+import io.bourse.client.StoreVersions;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.marketdata.MarketMirror;
+import io.bourse.marketdata.MarketTopic;
 import io.bourse.simulator.cluster.RecordedEvents;
 import io.bourse.simulator.host.Host;
 import io.bourse.simulator.host.Scheduler;
@@ -15,6 +17,7 @@ import io.bourse.wire.EventPacketReader;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.LongPredicate;
@@ -144,6 +147,22 @@ public final class MarketStore {
         @Override
         public String tickers() {
             throw notSimulated();
+        }
+
+        @Override
+        public CompletableFuture<StoreVersions> versions(final List<MarketTopic> topics) {
+            return CompletableFuture.supplyAsync(() -> {
+                call();
+                return new StoreVersions(mirror.eventSequence(), topics.stream().map(this::version).toList());
+            }, host.threads()::start);
+        }
+
+        private String version(final MarketTopic topic) {
+            if (topic.kind() != MarketTopic.Kind.BOOK) {
+                throw notSimulated();
+            }
+            // Without levels, only the id of the newest update remains.
+            return mirror.depth(topic.symbol(), 0, Long.MAX_VALUE, 0);
         }
 
         private void call() {
