@@ -68,17 +68,13 @@ public final class Decimals {
      * @param decimals 0 to 18
      */
     public static String format(final long units, final int decimals) {
-        if (decimals == 0) {
-            return Long.toString(units);
+        long digits = units;
+        int places = decimals;
+        while (places > 0 && digits % 10 == 0) {
+            digits /= 10;
+            places--;
         }
-        final String digits = Long.toString(units).substring(units < 0 ? 1 : 0);
-        final String padded = digits.length() > decimals ? digits : "0".repeat(decimals - digits.length() + 1) + digits;
-        final int point = padded.length() - decimals;
-        int end = padded.length();
-        while (end > point && padded.charAt(end - 1) == '0') {
-            end--;
-        }
-        return (units < 0 ? "-" : "") + padded.substring(0, point) + (end > point ? "." + padded.substring(point, end) : "");
+        return places == 0 ? Long.toString(digits) : BigDecimal.valueOf(digits, places).toPlainString();
     }
 
     /** Formats a number of any size as a plain decimal number without trailing zeros. */

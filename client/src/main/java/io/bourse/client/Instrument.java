@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * An instrument. Converts ticks and lots to decimal strings and back; no other class does this.
@@ -187,7 +188,7 @@ public record Instrument(
      *                               size
      */
     public long parsePrice(final String text) {
-        return onGrid(text, quote.parseAmount(text), tickQuoteUnits, "tick size", tickSizeText());
+        return onGrid(text, quote.parseAmount(text), tickQuoteUnits, "tick size", this::tickSizeText);
     }
 
     /**
@@ -197,7 +198,7 @@ public record Instrument(
      *                               size
      */
     public long parseQuantity(final String text) {
-        return onGrid(text, base.parseAmount(text), lotBaseUnits, "step size", stepSizeText());
+        return onGrid(text, base.parseAmount(text), lotBaseUnits, "step size", this::stepSizeText);
     }
 
     /** Returns a copy with another state. */
@@ -248,9 +249,9 @@ public record Instrument(
     }
 
     private static long onGrid(
-        final String text, final long units, final long step, final String stepName, final String stepText) {
+        final String text, final long units, final long step, final String stepName, final Supplier<String> stepText) {
         if (units % step != 0) {
-            throw new NumberFormatException(text + " is not a multiple of the " + stepName + " " + stepText);
+            throw new NumberFormatException(text + " is not a multiple of the " + stepName + " " + stepText.get());
         }
         return units / step;
     }
