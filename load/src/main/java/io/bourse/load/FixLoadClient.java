@@ -9,7 +9,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
 
 import static io.bourse.load.FixText.field;
 
@@ -21,6 +22,8 @@ final class FixLoadClient extends SocketLoadClient {
 
     private final FixText fix = new FixText();
     private final Account[] accounts;
+    /** The accounts with messages that are not sent yet. */
+    private final List<Account> senders = new ArrayList<>();
     /** The resting orders that sell, because a cancel must name the side. */
     private final LongHashSet sellIds = new LongHashSet();
     private final Instrument instrument;
@@ -28,6 +31,7 @@ final class FixLoadClient extends SocketLoadClient {
 
     private final class Account implements Connection {
         private final ByteBuffer in = ByteBuffer.allocate(BUFFER_LENGTH);
+        private final StringBuilder unsent = new StringBuilder();
         private final SocketChannel channel;
         private int msgSeqNum;
 
@@ -36,10 +40,13 @@ final class FixLoadClient extends SocketLoadClient {
             send('A', FixText.logonFields(user));
         }
 
-        /** Sends a message. In {@code fields} each field ends with a vertical bar. */
+        /** Sends a message with the next poll. In {@code fields} each field ends with a vertical bar. */
         private void send(final char type, final String fields) {
             msgSeqNum++;
-            write(channel, fix.message(type, msgSeqNum, fields));
+            if (unsent.isEmpty()) {
+                senders.add(this);
+            }
+            unsent.append(fix.message(type, msgSeqNum, fields));
         }
 
         @Override
@@ -112,6 +119,17 @@ final class FixLoadClient extends SocketLoadClient {
             account.send('F', head + "54=" + (isSell ? 2 : 1) + "|38=1|41=-|37=" + request.orderId + "|");
         }
         return true;
+    }
+
+    /** The messages of an account share one write, as they do in the client of the binary protocol. */
+    @Override
+    public int poll(final Listener answers) {
+        for (final Account account : senders) {
+            write(account.channel, account.unsent.toString());
+            account.unsent.setLength(0);
+        }
+        senders.clear();
+        return super.poll(answers);
     }
 
     private void response(final String message, final boolean isAccepted, final long orderId) {
