@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.FixClient.text;
@@ -637,6 +638,44 @@ abstract class FixCases {
             for (int i = 1; i <= 20; i++) {
                 desk.await("150=4 41=reused 11=end-" + i + " 38=" + i);
             }
+        }
+    }
+
+    @Test
+    void shouldReplaceTheNewestOrderWithAClOrdIdThatIsUsedAgain() throws Exception {
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), exchange.trader("QUO"), 1)) {
+            desk.logOn("");
+            desk.send("D", limit("reused", 1, "1", "0.5"));
+            final String endedId = text(desk.await("150=0 11=reused"), 37);
+
+            desk.send("F", "11=end 41=reused 55=FIX_QUO 54=1");
+            desk.send("D", limit("reused", 1, "2", "0.5"));
+            desk.send("G", "41=reused " + limit("larger", 1, "3", "0.5"));
+
+            desk.await("150=5 11=larger 41=reused 38=3 37=" + text(desk.await("150=0 11=reused 38=2"), 37));
+            desk.send("G", "41=reused 37=" + endedId + " " + limit("late", 1, "4", "0.5"));
+            desk.send("F", "11=later 41=reused 55=FIX_QUO 54=1 37=" + endedId);
+            desk.await("35=9 11=late 434=2 102=0 39=4 37=" + endedId);
+            desk.await("35=9 11=later 434=1 102=0 39=4 37=" + endedId);
+        }
+    }
+
+    /** They need several turns of the connection's thread. */
+    @Test
+    void shouldExecuteAllOrdersThatComeJustBeforeTheEndOfAConnection() throws Exception {
+        final int count = 400;
+        final RestClient user = exchange.trader("QUO");
+        try (FixClient watcher = new FixClient(second.fixPort(), user, 8, folder.resolve("watcher"), FixClient.noReports());
+            RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("");
+            desk.send("D", limit("first", 1, "0.001", "0.01"));
+            desk.await("150=0 11=first");
+
+            desk.sendTogether("D",
+                IntStream.range(0, count).mapToObj(i -> limit("last-" + i, 1, "0.001", "0.01")).toArray(String[]::new));
+            desk.endOutput();
+
+            watcher.await("150=0 11=last-" + (count - 1));
         }
     }
 

@@ -66,6 +66,11 @@ public final class RawFixClient implements AutoCloseable {
         write(Stream.of(fieldsOfEach).map(fields -> encode("FIX.4.4", time(0), type, fields)).collect(Collectors.joining()));
     }
 
+    /** Closes its half of the connection, without a Logout. */
+    public void endOutput() throws IOException {
+        socket.shutdownOutput();
+    }
+
     private void write(final String messages) throws IOException {
         socket.getOutputStream().write(messages.getBytes(StandardCharsets.ISO_8859_1));
     }

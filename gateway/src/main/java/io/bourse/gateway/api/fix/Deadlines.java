@@ -2,12 +2,8 @@ package io.bourse.gateway.api.fix;
 
 import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.transport.request.RequestCode;
-import io.bourse.gateway.transport.request.RequestError;
 import quickfix.FieldException;
-import quickfix.FieldMap;
 import quickfix.FieldNotFound;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.BidSize;
 import quickfix.field.DefBidSize;
 import quickfix.field.DefOfferSize;
@@ -35,18 +31,18 @@ final class Deadlines {
      * @param timeoutMs from the first sending of a request that has no deadline of its own and is no cancel; 0 for none
      * @throws RequestError if the field is not a time
      */
-    static long of(final Message request, final int timeoutMs) throws FieldNotFound {
+    static long of(final Incoming request, final int timeoutMs) throws FieldNotFound {
         final long ownNs = earliest(request);
         if (ownNs != RequestDeadline.NONE || timeoutMs == 0 || !addsRisk(request)) {
             return ownNs;
         }
-        final Message.Header header = request.getHeader();
+        final Fields header = request.header();
         final int sentTag = header.isSetField(OrigSendingTime.FIELD) ? OrigSendingTime.FIELD : SendingTime.FIELD;
         return RequestFields.timeNs(header.getUtcTimeStamp(sentTag).plusNanos(TimeUnit.MILLISECONDS.toNanos(timeoutMs)));
     }
 
     /** Some engines write the field behind a repeating group, where it is read as a part of the last entry. */
-    private static long earliest(final FieldMap fields) throws FieldNotFound {
+    private static long earliest(final Fields fields) throws FieldNotFound {
         long earliestNs = RequestDeadline.NONE;
         if (fields.isSetField(DEADLINE)) {
             try {
@@ -57,15 +53,15 @@ final class Deadlines {
             }
         }
         for (final int tag : fields.groupKeys()) {
-            for (final Group entry : fields.getGroups(tag)) {
+            for (final Fields entry : fields.getGroups(tag)) {
                 earliestNs = Math.min(earliestNs, earliest(entry));
             }
         }
         return earliestNs;
     }
 
-    private static boolean addsRisk(final Message request) {
-        return switch (Responses.type(request)) {
+    private static boolean addsRisk(final Incoming request) {
+        return switch (request.type()) {
             case MsgType.NEW_ORDER_SINGLE, MsgType.NEW_ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> true;
             case MsgType.MASS_QUOTE -> request.isSetField(DefBidSize.FIELD) || request.isSetField(DefOfferSize.FIELD) ||
                 request.getGroups(NoQuoteSets.FIELD).stream()

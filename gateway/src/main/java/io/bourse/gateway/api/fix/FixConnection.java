@@ -110,14 +110,16 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext ctx) {
         if (session != null) {
-            // Netty calls this in the middle of a write, during which no other report may be converted.
-            session.wake();
+            // Netty calls this in the middle of a write, during which no other report may be converted. A scheduled task waits
+            // for the loop's next round, so a fast reader does not keep the thread.
+            session.schedule(session::pump, 0);
         }
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext ctx, final Throwable cause) {
         if (session != null && cause instanceof DecoderException) {
+            session.readAll();
             session.end("Malformed message: " + cause.getMessage());
             session.disconnect();
             return;

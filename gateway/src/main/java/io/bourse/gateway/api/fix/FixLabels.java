@@ -3,7 +3,6 @@ package io.bourse.gateway.api.fix;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.wire.OrderLabel;
-import quickfix.FieldMap;
 import quickfix.field.TargetStrategyParameters;
 
 import java.util.EnumMap;
@@ -19,7 +18,10 @@ final class FixLabels {
     private FixLabels() {
     }
 
-    static Map<OrderLabel, Long> read(final FieldMap order) {
+    static Map<OrderLabel, Long> read(final Fields order) {
+        if (!order.isSetField(TargetStrategyParameters.FIELD)) {
+            return Map.of();
+        }
         final Map<OrderLabel, Long> labels = new EnumMap<>(OrderLabel.class);
         order.getOptionalString(TargetStrategyParameters.FIELD).stream().flatMap(text -> Stream.of(text.split(" ", -1)))
             .forEach(pair -> {
@@ -32,7 +34,7 @@ final class FixLabels {
         return OrderLabel.read(label -> labels.getOrDefault(label, 0L));
     }
 
-    static void write(final Map<OrderLabel, Long> labels, final FieldMap report) {
+    static void write(final Map<OrderLabel, Long> labels, final Fields report) {
         if (!labels.isEmpty()) {
             report.setString(TargetStrategyParameters.FIELD, labels.entrySet().stream()
                 .map(label -> label.getKey().field() + ':' + label.getValue()).collect(Collectors.joining(" ")));

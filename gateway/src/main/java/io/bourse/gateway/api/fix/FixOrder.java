@@ -1,5 +1,6 @@
 package io.bourse.gateway.api.fix;
 
+import io.bourse.client.Decimals;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.trading.reports.OrderState;
 import io.bourse.schema.OrderStatus;
@@ -53,9 +54,10 @@ final class FixOrder {
         if (state.executedLots() == 0) {
             return "0";
         }
-        return new BigDecimal(instrument.quoteText(state.executedQuote()))
-            .divide(new BigDecimal(instrument.quantityText(state.executedLots())), AVERAGE_DECIMALS, RoundingMode.HALF_UP)
-            .stripTrailingZeros().toPlainString();
+        final BigDecimal quantity = BigDecimal.valueOf(state.executedLots(), instrument.base().decimals())
+            .multiply(BigDecimal.valueOf(instrument.lotBaseUnits()));
+        return Decimals.format(BigDecimal.valueOf(state.executedQuote(), instrument.quote().decimals())
+            .divide(quantity, AVERAGE_DECIMALS, RoundingMode.HALF_UP));
     }
 
     boolean isPostOnly() {

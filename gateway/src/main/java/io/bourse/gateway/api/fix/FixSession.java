@@ -1,6 +1,5 @@
 package io.bourse.gateway.api.fix;
 
-import io.bourse.gateway.trading.ClientSessions;
 import io.bourse.gateway.trading.sessions.ClientConnection;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.tcp.DrainStep;
@@ -16,17 +15,12 @@ import quickfix.SessionID;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.BeginSeqNo;
 import quickfix.field.EndSeqNo;
-import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
-import quickfix.field.OrigSendingTime;
-import quickfix.field.PossDupFlag;
 import quickfix.field.SendingTime;
 import quickfix.field.TestReqID;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -49,7 +43,7 @@ final class FixSession extends ApplicationAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(FixSession.class);
     /** How far the SendingTime of a message may be from the gateway's time. */
-    private static final Duration LATENCY_MAX = Duration.ofSeconds(120);
+    private static final long LATENCY_MS_MAX = 120_000;
     /** Requests that a ResendRequest counts as. */
     private static final int RESEND_WEIGHT = 20;
     private static final int TICK_MS = 1_000;
@@ -71,11 +65,10 @@ final class FixSession extends ApplicationAdapter {
     private int numbering;
     /** MsgSeqNum of the response to the Logon. */
     private int firstSentNumber;
+    private Outbox outbox;
     private Future<?> ticks;
     private boolean isEnding;
     private boolean isClosed;
-    /** Whether the message that is being sent is a possible duplicate. */
-    private boolean isDuplicate;
 
     /**
      * Creates the session.
@@ -131,7 +124,8 @@ final class FixSession extends ApplicationAdapter {
      * @param numbers     null if they are not kept
      */
     void start(final boolean isFirst, final int firstNumber, final SentNumbers numbers) {
-        session.setResponder(new ChannelResponder(context, session, numbers));
+        outbox = new Outbox(context, session, numbers);
+        session.setResponder(outbox);
         firstSentNumber = firstNumber;
         try {
             session.setNextSenderMsgSeqNum(firstSentNumber);
@@ -150,6 +144,7 @@ final class FixSession extends ApplicationAdapter {
 
     /** The connection has ended. */
     void close() {
+        readAll();
         isClosed = true;
         ticks.cancel(false);
         reports.close();
@@ -161,6 +156,7 @@ final class FixSession extends ApplicationAdapter {
         } catch (final IOException impossible) {
             throw new IllegalStateException(impossible);
         }
+        outbox.discard();
     }
 
     /** Sends a Logout with the reason, and closes when the client has responded or after 2 s. Its other messages are ignored. */
@@ -170,7 +166,7 @@ final class FixSession extends ApplicationAdapter {
             if (session.isLoggedOn()) {
                 session.logout(reason.replace('\u0001', ' '));
                 next();
-                context.flush();
+                flush();
                 readOn();
             } else {
                 disconnect();
@@ -209,7 +205,7 @@ final class FixSession extends ApplicationAdapter {
             }
             progress.onTick();
         }
-        context.flush();
+        flush();
     }
 
     /**
@@ -225,13 +221,18 @@ final class FixSession extends ApplicationAdapter {
         inbox.readOn();
     }
 
+    /** No more messages will arrive, so those that have room do not wait for another turn. */
+    void readAll() {
+        inbox.readAll();
+    }
+
     /** Runs an action on the event loop when a future is complete, unless the connection is closed by then. */
     <T> void whenComplete(final CompletableFuture<T> future, final BiConsumer<T, Throwable> action) {
         future.whenComplete((result, failure) -> context.executor().execute(() -> {
             try {
                 if (!isClosed) {
                     action.accept(result, failure);
-                    context.flush();
+                    flush();
                 }
             } catch (final RuntimeException defect) {
                 context.pipeline().fireExceptionCaught(defect);
@@ -275,12 +276,8 @@ final class FixSession extends ApplicationAdapter {
     }
 
     /** Request number of a message. */
-    long number(final Message message) {
-        return RequestNumber.of(numbering, number(message.getHeader()), Responses.type(message).charAt(0));
-    }
-
-    private static int number(final Message.Header header) {
-        return header.getOptionalString(MsgSeqNum.FIELD).map(Integer::parseInt).orElseThrow();
+    long number(final Incoming message) {
+        return RequestNumber.of(numbering, message.msgSeqNum(), message.type().charAt(0));
     }
 
     /** A request was not sent in time. It is refused when the exchange has consumed its number. */
@@ -301,15 +298,16 @@ final class FixSession extends ApplicationAdapter {
      * QuickFIX/J would reject a late request without consuming its number, so that the next Logon asks for it again and it
      * is executed after all.
      */
-    private static boolean isLate(final Message message) throws FieldNotFound {
-        return Duration.between(message.getHeader().getUtcTimeStamp(SendingTime.FIELD), LocalDateTime.now(ZoneOffset.UTC))
-            .abs().compareTo(LATENCY_MAX) > 0;
+    private static boolean isLate(final Incoming message) throws FieldNotFound {
+        final long sentMs = message.header().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC).toEpochMilli();
+        return Math.abs(System.currentTimeMillis() - sentMs) > LATENCY_MS_MAX;
     }
 
     @Override
-    public void fromApp(final Message message, final SessionID sessionId) throws UnsupportedMessageType, FieldNotFound {
-        final String type = Responses.type(message);
-        if (!RequestNumber.isNumbered(type) && !Queries.isQuery(message)) {
+    public void fromApp(final Message parsed, final SessionID sessionId) throws UnsupportedMessageType, FieldNotFound {
+        final Incoming message = new Incoming(parsed);
+        final String type = message.type();
+        if (!RequestNumber.isNumbered(type) && !Queries.isQuery(type)) {
             throw new UnsupportedMessageType();
         }
         RequestFields.rejectUnknownFields(message);
@@ -319,20 +317,21 @@ final class FixSession extends ApplicationAdapter {
     }
 
     @Override
-    public void fromAdmin(final Message message, final SessionID sessionId) throws FieldNotFound, RejectLogon {
-        final String type = Responses.type(message);
+    public void fromAdmin(final Message parsed, final SessionID sessionId) throws FieldNotFound, RejectLogon {
+        final Incoming message = new Incoming(parsed);
+        final String type = message.type();
         if (!MsgType.LOGON.equals(type) && !MsgType.LOGOUT.equals(type)) {
             RequestFields.rejectUnknownFields(message);
         }
         if (isLate(message) && MsgType.LOGON.equals(type)) {
             throw new RejectLogon(Responses.LATE.getMessage());
         } else if (MsgType.LOGON.equals(type) && session.isLoggedOn()) {
-            restartNumbers(message);
+            restartNumbers(parsed);
         } else if (isLate(message)) {
             refuse(message, NO_REPORT, Responses.LATE, 0);
         } else if (MsgType.HEARTBEAT.equals(type)) {
             if (message.getOptionalString(TestReqID.FIELD).filter(reports::onTestResponse).isPresent()) {
-                progress.onConfirmed(number(message.getHeader()));
+                progress.onConfirmed(message.msgSeqNum());
             }
         } else if (MsgType.SEQUENCE_RESET.equals(type) && message.getInt(NewSeqNo.FIELD) > session.getExpectedTargetNum()) {
             inbox.skipTo(message.getInt(NewSeqNo.FIELD));
@@ -340,7 +339,7 @@ final class FixSession extends ApplicationAdapter {
         } else if (MsgType.RESEND_REQUEST.equals(type)) {
             // QuickFIX/J sends what is kept, and gap fills. Other reports and the books follow under new numbers.
             inbox.countAs(RESEND_WEIGHT);
-            widenToThisConnection(message);
+            widenToThisConnection(parsed);
             reports.onGapFilled();
             if (sent.hasDropped(message.getInt(BeginSeqNo.FIELD))) {
                 reports.repeat();
@@ -406,7 +405,7 @@ final class FixSession extends ApplicationAdapter {
             if (hadRoom) {
                 inbox.excuseBacklog();
             }
-            context.flush();
+            flush();
             readOn();
         }
     }
@@ -416,8 +415,8 @@ final class FixSession extends ApplicationAdapter {
      *
      * @param report 0 if it is not the message for a report
      */
-    void refuse(final Message request, final String execId, final RequestError reason, final long report) {
-        final Message response = Responses.refusal(request, execId, reason);
+    void refuse(final Incoming request, final String execId, final RequestError reason, final long report) {
+        final Outgoing response = Responses.refusal(request, execId, reason);
         if (reason == Responses.LATE) {
             send(response);
             context.executor().execute(() -> end(reason.getMessage()));
@@ -429,32 +428,25 @@ final class FixSession extends ApplicationAdapter {
     }
 
     /** Sends a message that is not a report. */
-    void send(final Message message) {
-        isDuplicate = message.getHeader().isSetField(PossDupFlag.FIELD);
-        session.send(message);
-        isDuplicate = false;
+    void send(final Outgoing message) {
+        outbox.send(message);
+    }
+
+    void flush() {
+        outbox.flush();
     }
 
     /** A Logon with NextExpectedMsgSeqNum asks for the missing messages too. */
     @Override
     public void toAdmin(final Message message, final SessionID sessionId) {
-        if (MsgType.RESEND_REQUEST.equals(Responses.type(message)) || MsgType.LOGON.equals(Responses.type(message))) {
+        final String type = message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow();
+        if (MsgType.RESEND_REQUEST.equals(type) || MsgType.LOGON.equals(type)) {
             early.onRequested(session.getExpectedTargetNum());
         }
     }
 
-    /** QuickFIX/J has removed the flag from a message with a new number. */
-    @Override
-    public void toApp(final Message message, final SessionID sessionId) {
-        if (isDuplicate) {
-            message.getHeader().setBoolean(PossDupFlag.FIELD, true);
-            message.getHeader().setString(
-                OrigSendingTime.FIELD, message.getHeader().getOptionalString(SendingTime.FIELD).orElseThrow());
-        }
-    }
-
     void disconnect() {
-        ClientSessions.closeSoon(context);
+        outbox.disconnect();
     }
 
     @Override

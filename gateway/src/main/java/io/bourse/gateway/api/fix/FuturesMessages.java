@@ -12,10 +12,8 @@ import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.MarginAction;
 import io.bourse.trading.InstrumentState;
 import io.bourse.wire.OrderFlag;
-import quickfix.FieldMap;
 import quickfix.FieldNotFound;
-import quickfix.Group;
-import quickfix.Message;
+import quickfix.UtcTimestampPrecision;
 import quickfix.field.Account;
 import quickfix.field.AccountType;
 import quickfix.field.CashOutstanding;
@@ -48,6 +46,7 @@ import quickfix.field.TotNumReports;
 import quickfix.field.TotalNetValue;
 import quickfix.field.TotalNumPosReports;
 import quickfix.field.UnsolicitedIndicator;
+import quickfix.field.converter.UtcTimestampConverter;
 
 import java.util.Set;
 
@@ -61,13 +60,13 @@ final class FuturesMessages {
     private FuturesMessages() {
     }
 
-    static Set<OrderFlag> flags(final FieldMap order) {
+    static Set<OrderFlag> flags(final Fields order) {
         return OrderFlag.where(flag -> flag == OrderFlag.REDUCE_ONLY ?
             order.getOptionalString(ExecInst.FIELD).orElse("").indexOf(REDUCE_ONLY) >= 0 :
-            "Y".equals(RequestFields.choice(order, flag.fixTag(), "N", "Y")));
+            order.isSetField(flag.fixTag()) && "Y".equals(RequestFields.choice(order, flag.fixTag(), "N", "Y")));
     }
 
-    static void writeFlags(final Set<OrderFlag> flags, final FieldMap report) {
+    static void writeFlags(final Set<OrderFlag> flags, final Fields report) {
         for (final OrderFlag flag : flags) {
             if (flag == OrderFlag.REDUCE_ONLY) {
                 report.setChar(ExecInst.FIELD, REDUCE_ONLY);
@@ -77,7 +76,7 @@ final class FuturesMessages {
         }
     }
 
-    static MarginChange change(final Message request, final Instrument instrument) throws FieldNotFound {
+    static MarginChange change(final Incoming request, final Instrument instrument) throws FieldNotFound {
         if (!instrument.isPerpetual()) {
             throw TradingCode.UNKNOWN_SYMBOL.error("The Symbol (55) must be that of a perpetual.");
         }
@@ -92,35 +91,36 @@ final class FuturesMessages {
         });
     }
 
-    static Message changed(final Message request) {
+    static Outgoing changed(final Incoming request) {
         return QueryResponses.response(MARGIN_CHANGE_ACK, request, ClOrdID.FIELD, Symbol.FIELD);
     }
 
-    static Message positionsAck(final Message request, final long eventSequence, final int count) {
-        final Message ack = aboutPositions(MsgType.REQUEST_FOR_POSITIONS_ACK, request, Long.toString(eventSequence));
+    static Outgoing positionsAck(final Incoming request, final long eventSequence, final int count) {
+        final Outgoing ack = aboutPositions(MsgType.REQUEST_FOR_POSITIONS_ACK, request, Long.toString(eventSequence));
         ack.setInt(PosReqStatus.FIELD, PosReqStatus.COMPLETED);
         ack.setInt(TotalNumPosReports.FIELD, count);
         return ack;
     }
 
-    static Message position(
-        final Message request, final long eventSequence, final Instrument instrument, final FuturesAccount.Position position) {
-        final Message report = position(request, eventSequence, instrument, position.holding());
+    static Outgoing position(
+        final Incoming request, final long eventSequence, final Instrument instrument, final FuturesAccount.Position position) {
+        final Outgoing report = position(request, eventSequence, instrument, position.holding());
         report.setString(FuturesField.LIQUIDATION_PX.tag(), position.liquidationPriceText(instrument));
         return report;
     }
 
-    static Message update(final Message request, final Instrument instrument, final FuturesEntry entry) {
-        final Message report = position(request, entry.eventSequence(), instrument, entry.after());
+    static Outgoing update(final Incoming request, final Instrument instrument, final FuturesEntry entry) {
+        final Outgoing report = position(request, entry.eventSequence(), instrument, entry.after());
         report.setBoolean(UnsolicitedIndicator.FIELD, true);
         report.setString(Text.FIELD, entry.cause().name());
         addAmount(report, "CASH", instrument.quoteText(entry.amount() - entry.fee()));
         return report;
     }
 
-    static Message wallet(
-        final Message request, final long eventSequence, final Asset asset, final FuturesAccount.Wallet wallet, final int count) {
-        final Message report = QueryResponses.response(MsgType.COLLATERAL_REPORT, request, CollInquiryID.FIELD);
+    static Outgoing wallet(
+        final Incoming request, final long eventSequence, final Asset asset, final FuturesAccount.Wallet wallet,
+        final int count) {
+        final Outgoing report = QueryResponses.response(MsgType.COLLATERAL_REPORT, request, CollInquiryID.FIELD);
         report.setString(CollRptID.FIELD, eventSequence + "-" + asset.assetId());
         report.setInt(CollStatus.FIELD, CollStatus.ASSIGNED);
         report.setInt(TotNumReports.FIELD, count);
@@ -131,19 +131,20 @@ final class FuturesMessages {
         return report;
     }
 
-    static Message status(final Message request, final Instrument instrument, final Mark mark) {
-        final Message status = QueryResponses.securityStatus(request, InstrumentState.get(instrument.state().value()));
+    static Outgoing status(final Incoming request, final Instrument instrument, final Mark mark) {
+        final Outgoing status = QueryResponses.securityStatus(request, InstrumentState.get(instrument.state().value()));
         status.setString(FuturesField.MARK_PX.tag(), instrument.priceText(mark.markTicks()));
         status.setString(FuturesField.INDEX_PX.tag(), instrument.priceText(mark.indexTicks()));
         status.setString(FuturesField.FUNDING_RATE.tag(), Mark.rateText(mark.nextRate()));
-        status.setUtcTimeStamp(FuturesField.NEXT_FUNDING_TIME.tag(), Responses.time(mark.nextRoundNs()));
+        status.setString(FuturesField.NEXT_FUNDING_TIME.tag(),
+            UtcTimestampConverter.convert(Responses.time(mark.nextRoundNs()), UtcTimestampPrecision.SECONDS));
         status.setBoolean(FuturesField.INDEX_STALE.tag(), mark.isStale());
         return status;
     }
 
-    private static Message position(
-        final Message request, final long eventSequence, final Instrument instrument, final Holding held) {
-        final Message report = aboutPositions(MsgType.POSITION_REPORT, request, eventSequence + "-" + held.instrumentId());
+    private static Outgoing position(
+        final Incoming request, final long eventSequence, final Instrument instrument, final Holding held) {
+        final Outgoing report = aboutPositions(MsgType.POSITION_REPORT, request, eventSequence + "-" + held.instrumentId());
         Responses.copy(request, report, ClearingBusinessDate.FIELD);
         report.setString(Symbol.FIELD, instrument.symbol());
         report.setString(SettlPrice.FIELD, instrument.priceText(held.markTicks()));
@@ -154,26 +155,24 @@ final class FuturesMessages {
         if (held.isIsolated()) {
             report.setString(FuturesField.ISOLATED_BALANCE.tag(), instrument.quoteText(held.isolatedBalance()));
         }
-        final Group quantity = Responses.entry(NoPositions.FIELD, PosType.FIELD, LongQty.FIELD, ShortQty.FIELD);
+        final Fields quantity = report.addEntry(NoPositions.FIELD, PosType.FIELD, LongQty.FIELD, ShortQty.FIELD);
         quantity.setString(PosType.FIELD, "TOT");
         quantity.setString(LongQty.FIELD, instrument.quantityText(Math.max(0, held.lots())));
         quantity.setString(ShortQty.FIELD, instrument.quantityText(Math.max(0, -held.lots())));
-        report.addGroup(quantity);
         addAmount(report, "FMTM", instrument.quoteText(held.profit(instrument)));
         return report;
     }
 
-    private static Message aboutPositions(final String type, final Message request, final String id) {
-        final Message response = QueryResponses.response(type, request, PosReqID.FIELD, Account.FIELD, AccountType.FIELD);
+    private static Outgoing aboutPositions(final String type, final Incoming request, final String id) {
+        final Outgoing response = QueryResponses.response(type, request, PosReqID.FIELD, Account.FIELD, AccountType.FIELD);
         response.setString(PosMaintRptID.FIELD, id);
         response.setInt(PosReqResult.FIELD, PosReqResult.VALID_REQUEST);
         return response;
     }
 
-    private static void addAmount(final Message report, final String type, final String amount) {
-        final Group entry = Responses.entry(NoPosAmt.FIELD, PosAmtType.FIELD, PosAmt.FIELD);
+    private static void addAmount(final Outgoing report, final String type, final String amount) {
+        final Fields entry = report.addEntry(NoPosAmt.FIELD, PosAmtType.FIELD, PosAmt.FIELD);
         entry.setString(PosAmtType.FIELD, type);
         entry.setString(PosAmt.FIELD, amount);
-        report.addGroup(entry);
     }
 }

@@ -8,7 +8,6 @@ import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.orders.Futures;
 import io.bourse.gateway.transport.request.TradingCode;
-import quickfix.Message;
 import quickfix.field.PosReqType;
 import quickfix.field.SubscriptionRequestType;
 
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 /** The queries of a FIX session for positions and futures wallets. The work that they return may wait. */
 final class FuturesQueries {
     /** The request that has subscribed to the changes of positions, or null. */
-    private Message subscription;
+    private Incoming subscription;
     private final FixSession session;
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
@@ -32,7 +31,7 @@ final class FuturesQueries {
         this.accountId = accountId;
     }
 
-    Supplier<List<Message>> positions(final Message request) {
+    Supplier<List<Outgoing>> positions(final Incoming request) {
         RequestFields.choice(request, PosReqType.FIELD, "0");
         final char type = RequestFields.choice(request, SubscriptionRequestType.FIELD, "0", "1", "2").charAt(0);
         if (type == MarketData.SUBSCRIBE) {
@@ -49,7 +48,7 @@ final class FuturesQueries {
         };
     }
 
-    Supplier<List<Message>> wallets(final Message request) {
+    Supplier<List<Outgoing>> wallets(final Incoming request) {
         final List<Asset> assets = catalogue.marginAssets();
         if (assets.isEmpty()) {
             throw TradingCode.UNKNOWN_ASSET.error("This exchange lists no perpetual.");

@@ -36,6 +36,9 @@ final class Inbox {
     private static final double CREDIT_RING_USAGE_MAX = 0.25;
     /** The longest time until the next look at a message that waits. */
     private static final long RECHECK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** Messages after which the thread serves others, among them the cluster agent if it runs there. */
+    private static final int MESSAGES_OF_TURN = 100;
+    private static final long NEXT_TURN_NS = 1;
     private static final long UNTIL_WOKEN = Long.MAX_VALUE;
 
     private final EarlyMessages early;
@@ -51,6 +54,7 @@ final class Inbox {
 
     /** Orders or quotes of the message that is being processed. */
     private int weight = 1;
+    private int leftOfTurn = MESSAGES_OF_TURN;
     private long excusedBytes;
     private boolean isHandling;
     private boolean isThrottled;
@@ -86,6 +90,12 @@ final class Inbox {
         isShut = true;
     }
 
+    /** Like {@link #readOn}, in a turn without an end. */
+    void readAll() {
+        leftOfTurn = Integer.MAX_VALUE;
+        readOn();
+    }
+
     /** Processes the received messages as long as there is room. If too many are left, reading from the connection stops. */
     void readOn() {
         // This method may be called again while a message is being processed.
@@ -98,6 +108,7 @@ final class Inbox {
             final RequestBudget charged = received.isCancelNext() ? cancelBudget : budget;
             progress.onMessage(session.isLoggedOn());
             weight = 1;
+            leftOfTurn--;
             receive(received.remove());
             charged.charge(System.nanoTime(), weight);
             progress.mark();
@@ -109,7 +120,7 @@ final class Inbox {
         }
         if (!owner.isClosed()) {
             context.channel().config().setAutoRead(!received.isFull());
-            context.flush();
+            owner.flush();
         }
     }
 
@@ -117,6 +128,9 @@ final class Inbox {
     private long waitNs() {
         if (received.isEmpty() || owner.isClosed()) {
             return UNTIL_WOKEN;
+        }
+        if (leftOfTurn <= 0) {
+            return NEXT_TURN_NS;
         }
         final long usualNs = (received.isCancelNext() ? cancelBudget : budget).waitNs(System.nanoTime());
         final boolean hasRoom = owner.isEnding() || requests.hasRoom();
@@ -137,6 +151,7 @@ final class Inbox {
             isThrottled = true;
             context.executor().schedule(() -> {
                 isThrottled = false;
+                leftOfTurn = MESSAGES_OF_TURN;
                 readOn();
             }, waitNs, TimeUnit.NANOSECONDS);
         }
@@ -149,7 +164,7 @@ final class Inbox {
         }
         try {
             final Message message = MessageSessionUtils.parse(session, text);
-            if ((isShut || owner.isEnding()) && !MsgType.LOGOUT.equals(Responses.type(message))) {
+            if ((isShut || owner.isEnding()) && !MsgType.LOGOUT.equals(message.getHeader().getString(MsgType.FIELD))) {
                 return;
             }
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {
@@ -157,7 +172,7 @@ final class Inbox {
             }
             if (early.areTooMany(session.getExpectedTargetNum())) {
                 owner.end("Messages from " + session.getExpectedTargetNum() + " on are missing");
-            } else if (context.channel().bytesBeforeWritable() > UNREAD_BYTES_MAX + excusedBytes) {
+            } else if (hasTooMuchUnread()) {
                 owner.end("The client does not read its answers");
             } else {
                 session.next(message);
@@ -177,14 +192,19 @@ final class Inbox {
         }
     }
 
+    /** Netty gives the largest number for a connection that has ended. */
+    private boolean hasTooMuchUnread() {
+        return context.channel().bytesBeforeWritable() > UNREAD_BYTES_MAX + excusedBytes && context.channel().isActive();
+    }
+
     /** QuickFIX/J does not see that a gap fill has responded to its ResendRequest, and never asks for a gap right behind that. */
     private void askForMissing() {
         final int expected = session.getExpectedTargetNum();
         if (early.isUnrequested(expected) && session.isLoggedOn()) {
-            final Message request = Responses.of(MsgType.RESEND_REQUEST);
+            final Outgoing request = new Outgoing(MsgType.RESEND_REQUEST);
             request.setInt(BeginSeqNo.FIELD, expected);
             request.setInt(EndSeqNo.FIELD, 0);
-            session.send(request);
+            owner.send(request);
         }
     }
 

@@ -17,8 +17,6 @@ import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.PublicTradeDecoder;
 import io.bourse.trading.Side;
 import quickfix.FieldNotFound;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.AggregatedBook;
 import quickfix.field.MDEntryType;
 import quickfix.field.MDReqID;
@@ -91,7 +89,7 @@ final class MarketData implements Subscriptions.Output {
     }
 
     /** A request takes the place of an earlier one with its MDReqID. */
-    void onRequest(final Message request) throws FieldNotFound {
+    void onRequest(final Incoming request) throws FieldNotFound {
         final String id = request.getString(MDReqID.FIELD);
         if (request.getChar(SubscriptionRequestType.FIELD) == UNSUBSCRIBE) {
             if (!remove(id)) {
@@ -101,7 +99,7 @@ final class MarketData implements Subscriptions.Output {
         }
         final MarketView.Terms terms = terms(request, id);
         final Map<Integer, Instrument> instruments = new LinkedHashMap<>();
-        for (final Group entry : request.getGroups(NoRelatedSym.FIELD)) {
+        for (final Fields entry : request.getGroups(NoRelatedSym.FIELD)) {
             final Instrument instrument = fields.instrument(entry);
             instruments.put(instrument.instrumentId(), instrument);
         }
@@ -123,7 +121,7 @@ final class MarketData implements Subscriptions.Output {
         session.wake();
     }
 
-    private static MarketView.Terms terms(final Message request, final String id) throws FieldNotFound {
+    private static MarketView.Terms terms(final Incoming request, final String id) throws FieldNotFound {
         RequestFields.choice(request, AggregatedBook.FIELD, "Y");
         final boolean isSubscription = request.getChar(SubscriptionRequestType.FIELD) == SUBSCRIBE;
         final boolean isIncremental = "1".equals(RequestFields.choice(request, MDUpdateType.FIELD, "1", "0"));

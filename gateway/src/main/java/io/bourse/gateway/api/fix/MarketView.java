@@ -1,9 +1,6 @@
 package io.bourse.gateway.api.fix;
 
 import io.bourse.client.Instrument;
-import quickfix.Group;
-import quickfix.Message;
-import quickfix.UtcTimestampPrecision;
 import quickfix.field.MDEntryDate;
 import quickfix.field.MDEntryID;
 import quickfix.field.MDEntryPx;
@@ -16,10 +13,7 @@ import quickfix.field.MsgType;
 import quickfix.field.NoMDEntries;
 import quickfix.field.Symbol;
 import quickfix.field.Text;
-import quickfix.field.converter.UtcDateOnlyConverter;
-import quickfix.field.converter.UtcTimeOnlyConverter;
 
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,7 +33,7 @@ final class MarketView {
      * @param isSubscription whether updates follow the snapshot
      * @param isIncremental  whether they are changes, and not further snapshots
      */
-    record Terms(Message request, String id, String types, int depth, boolean isSubscription, boolean isIncremental) {
+    record Terms(Incoming request, String id, String types, int depth, boolean isSubscription, boolean isIncremental) {
     }
 
     /** One side of a book: lots by ticks, best first, and the prices that have changed since the last messages. */
@@ -54,7 +48,6 @@ final class MarketView {
     private final Instrument instrument;
     /** The levels that the client has, by MDEntryType. */
     private final Map<Character, Map<Long, Long>> sent = new HashMap<>();
-    private LocalDateTime time;
 
     MarketView(final Terms terms, final Instrument instrument) {
         this.terms = terms;
@@ -62,29 +55,36 @@ final class MarketView {
     }
 
     /** The messages that bring the client up to date with a book, which has last changed at a time. */
-    List<Message> update(final List<Levels> book, final List<Trade> trades, final long timeNs) {
-        time = Responses.time(timeNs);
-        final Message snapshot = QueryResponses.response(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, terms.request, MDReqID.FIELD);
-        final Message changes = QueryResponses.response(MsgType.MARKET_DATA_INCREMENTAL_REFRESH, terms.request, MDReqID.FIELD);
+    List<Outgoing> update(final List<Levels> book, final List<Trade> trades, final long timeNs) {
+        Outgoing changes = response(MsgType.MARKET_DATA_INCREMENTAL_REFRESH);
         final List<Levels> sides = book.stream().filter(side -> terms.types.indexOf(side.type) >= 0).toList();
         if (!needsSnapshot) {
-            sides.forEach(side -> addChanges(side, changes));
+            for (final Levels side : sides) {
+                addChanges(side, changes, timeNs);
+            }
         }
-        final List<Message> messages = new ArrayList<>();
-        if (needsSnapshot || !terms.isIncremental && changes.hasGroup(NoMDEntries.FIELD)) {
+        final List<Outgoing> messages = new ArrayList<>();
+        if (needsSnapshot || !terms.isIncremental && changes.getGroupCount(NoMDEntries.FIELD) > 0) {
             needsSnapshot = false;
-            changes.removeGroup(NoMDEntries.FIELD);
+            changes = response(MsgType.MARKET_DATA_INCREMENTAL_REFRESH);
+            final Outgoing snapshot = response(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH);
             snapshot.setString(Symbol.FIELD, instrument.symbol());
-            snapshot.setString(NoMDEntries.FIELD, snapshotEntries(sides));
+            snapshot.setString(NoMDEntries.FIELD, snapshotEntries(sides, timeNs));
             messages.add(snapshot);
         }
         if (terms.isSubscription && terms.types.indexOf(MDEntryType.TRADE) >= 0) {
-            trades.forEach(trade -> changes.addGroupRef(entry(trade)));
+            for (final Trade trade : trades) {
+                addTrade(changes, trade);
+            }
         }
-        if (changes.hasGroup(NoMDEntries.FIELD)) {
+        if (changes.getGroupCount(NoMDEntries.FIELD) > 0) {
             messages.add(changes);
         }
         return messages;
+    }
+
+    private Outgoing response(final String type) {
+        return QueryResponses.response(type, terms.request, MDReqID.FIELD);
     }
 
     private Map<Long, Long> shown(final Levels side) {
@@ -97,12 +97,12 @@ final class MarketView {
     }
 
     /**
-     * The count of the entries, followed by their fields. As groups of QuickFIX/J, the levels of a large book would occupy the
-     * event loop ten times as long, and cancels would wait for that.
+     * The count of the entries, followed by their fields. With an object for each level, a large book would occupy the event
+     * loop much longer, and cancels would wait for that.
      */
-    private String snapshotEntries(final List<Levels> sides) {
-        final String times = field(MDEntryDate.FIELD) + UtcDateOnlyConverter.convert(time.toLocalDate()) +
-            field(MDEntryTime.FIELD) + UtcTimeOnlyConverter.convert(time.toLocalTime(), UtcTimestampPrecision.MILLIS);
+    private String snapshotEntries(final List<Levels> sides, final long timeNs) {
+        final String times =
+            field(MDEntryDate.FIELD) + UtcTimes.date(timeNs) + field(MDEntryTime.FIELD) + UtcTimes.timeOfDay(timeNs);
         final String price = field(MDEntryPx.FIELD);
         final String size = field(MDEntrySize.FIELD);
         sides.forEach(side -> sent.put(side.type, new HashMap<>(shown(side))));
@@ -120,7 +120,7 @@ final class MarketView {
     }
 
     /** Deletions come first, so that the client never holds more levels than it has asked for. */
-    private void addChanges(final Levels side, final Message changes) {
+    private void addChanges(final Levels side, final Outgoing changes, final long timeNs) {
         if (side.changed.isEmpty()) {
             return;
         }
@@ -128,40 +128,36 @@ final class MarketView {
         final Map<Long, Long> known = sent.get(side.type);
         for (final long ticks : terms.depth == 0 ? side.changed : new TreeSet<>(known.keySet())) {
             if (!shown.containsKey(ticks) && known.remove(ticks) != null) {
-                changes.addGroupRef(change(MDUpdateAction.DELETE, side.type, ticks, 0));
+                addChange(changes, MDUpdateAction.DELETE, side.type, ticks, 0, timeNs);
             }
         }
         for (final long ticks : terms.depth == 0 ? side.changed : shown.keySet()) {
             final Long lots = shown.get(ticks);
             final Long before = lots == null ? null : known.put(ticks, lots);
             if (lots != null && !lots.equals(before)) {
-                changes.addGroupRef(change(before == null ? MDUpdateAction.NEW : MDUpdateAction.CHANGE, side.type, ticks, lots));
+                addChange(changes, before == null ? MDUpdateAction.NEW : MDUpdateAction.CHANGE, side.type, ticks, lots, timeNs);
             }
         }
     }
 
-    private Group entry(final Trade trade) {
-        final Group entry = change(MDUpdateAction.NEW, MDEntryType.TRADE, trade.priceTicks, trade.quantityLots);
+    private void addTrade(final Outgoing changes, final Trade trade) {
+        final Fields entry =
+            addChange(changes, MDUpdateAction.NEW, MDEntryType.TRADE, trade.priceTicks, trade.quantityLots, trade.timeNs);
         entry.setString(MDEntryID.FIELD, Long.toString(trade.tradeId));
-        setTime(entry, Responses.time(trade.timeNs));
         entry.setString(Text.FIELD, trade.takerSide);
-        return entry;
     }
 
-    private Group change(final char action, final char type, final long ticks, final long lots) {
-        final Group entry = Responses.entry(NoMDEntries.FIELD, MDUpdateAction.FIELD, MDEntryType.FIELD, MDEntryID.FIELD,
+    private Fields addChange(
+        final Outgoing changes, final char action, final char type, final long ticks, final long lots, final long timeNs) {
+        final Fields entry = changes.addEntry(NoMDEntries.FIELD, MDUpdateAction.FIELD, MDEntryType.FIELD, MDEntryID.FIELD,
             Symbol.FIELD, MDEntryPx.FIELD, MDEntrySize.FIELD, MDEntryDate.FIELD, MDEntryTime.FIELD, Text.FIELD);
         entry.setChar(MDUpdateAction.FIELD, action);
         entry.setString(Symbol.FIELD, instrument.symbol());
         entry.setChar(MDEntryType.FIELD, type);
         entry.setString(MDEntryPx.FIELD, instrument.priceText(ticks));
         entry.setString(MDEntrySize.FIELD, instrument.quantityText(lots));
-        setTime(entry, time);
+        entry.setString(MDEntryDate.FIELD, UtcTimes.date(timeNs));
+        entry.setString(MDEntryTime.FIELD, UtcTimes.timeOfDay(timeNs));
         return entry;
-    }
-
-    private static void setTime(final Group entry, final LocalDateTime utc) {
-        entry.setUtcDateOnly(MDEntryDate.FIELD, utc.toLocalDate());
-        entry.setUtcTimeOnly(MDEntryTime.FIELD, utc.toLocalTime(), true);
     }
 }

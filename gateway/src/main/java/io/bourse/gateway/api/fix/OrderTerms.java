@@ -12,9 +12,7 @@ import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.Side;
 import io.bourse.wire.OrderFlag;
-import quickfix.FieldMap;
 import quickfix.FieldNotFound;
-import quickfix.Message;
 import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecInst;
@@ -34,6 +32,8 @@ import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Reads the terms of an order. Each field is honoured, known to be only a description, or refused with a {@link RequestError}.
@@ -42,30 +42,30 @@ final class OrderTerms {
     /** Of an order; FIX 4.4 has none for self-trade prevention. */
     static final int PREVENTION_MODE = 20_004;
 
-    /** The values of ExecInst that are honoured. */
-    private static final String INSTRUCTIONS = "690aERPQ ";
+    /** Whether all values of an ExecInst are honoured. */
+    private static final Predicate<String> IS_HONOURED = Pattern.compile("[690aERPQ ]*").asMatchPredicate();
     private static final char STAY_ON_BID_SIDE = '9';
     private static final char STAY_ON_OFFER_SIDE = '0';
 
     private OrderTerms() {
     }
 
-    static OrderForm read(final FieldMap order, final Instrument instrument) throws FieldNotFound {
+    static OrderForm read(final Fields order, final Instrument instrument) throws FieldNotFound {
         StandardFields.checkOrder(order);
         checkValues(order);
         final OrderForm form = OrderForm.of(terms(order), instrument);
         return has(order, ExecInst.CANCEL_ON_SYSTEM_FAILURE) ? form.cancelledOnDisconnect() : form;
     }
 
-    private static void checkValues(final FieldMap order) {
+    private static void checkValues(final Fields order) {
         References.check(order);
-        if (order.getOptionalString(ExecInst.FIELD).orElse("").chars().anyMatch(each -> INSTRUCTIONS.indexOf(each) < 0)) {
+        if (order.getOptionalString(ExecInst.FIELD).filter(IS_HONOURED.negate()).isPresent()) {
             throw RequestCode.UNEXPECTED_FIELD.error("ExecInst (18) may have only 0, 6, 9, a, E, P, Q and R.");
         }
     }
 
     /** A cancel must name the market and the side of its order. */
-    static void checkCancel(final Message cancel, final Instrument instrument, final FixOrder order) throws FieldNotFound {
+    static void checkCancel(final Incoming cancel, final Instrument instrument, final FixOrder order) throws FieldNotFound {
         if (instrument.instrumentId() != order.instrument.instrumentId()) {
             throw TradingCode.INVALID_CANCEL.error("The order has another Symbol (55).");
         }
@@ -75,7 +75,7 @@ final class OrderTerms {
     }
 
     /** A replace changes only Price and OrderQty. Other terms that it has must be those of the order. */
-    static void checkReplace(final Message replace, final Instrument instrument, final FixOrder order) throws FieldNotFound {
+    static void checkReplace(final Incoming replace, final Instrument instrument, final FixOrder order) throws FieldNotFound {
         checkValues(replace);
         requireSame(instrument.instrumentId() == order.instrument.instrumentId(), "Symbol (55)");
         requireSame(RequestFields.side(replace) == order.state.side(), "Side (54)");
@@ -97,8 +97,8 @@ final class OrderTerms {
             order.instrument.parsePrice(RequestFields.decimal(replace, StopPx.FIELD)) == terms.stopPriceTicks(), "StopPx (99)");
         requireSame(!replace.isSetField(TargetStrategyParameters.FIELD) || FixLabels.read(replace).equals(terms.labels()),
             "TargetStrategyParameters (848)");
-        requireSame(replace.getOptionalString(PREVENTION_MODE).stream()
-            .allMatch(terms.selfTradePrevention().name()::equalsIgnoreCase), "the self-trade prevention (20004)");
+        requireSame(replace.getOptionalString(PREVENTION_MODE).map(terms.selfTradePrevention().name()::equalsIgnoreCase)
+            .orElse(true), "the self-trade prevention (20004)");
         requireSame(replace.getOptionalString(ExecInst.FIELD).orElse("").chars().allMatch(each -> has(order, each)),
             "ExecInst (18)");
         requireSame(!replace.isSetField(PegOffsetValue.FIELD) ||
@@ -132,7 +132,7 @@ final class OrderTerms {
     }
 
     /** By ExpireTime, or the end of ExpireDate in UTC; 0 for none. */
-    private static long expireTimeMs(final FieldMap order) throws FieldNotFound {
+    private static long expireTimeMs(final Fields order) throws FieldNotFound {
         if (!order.isSetField(ExpireDate.FIELD)) {
             return order.isSetField(ExpireTime.FIELD) ?
                 Math.max(1, order.getUtcTimeStamp(ExpireTime.FIELD).toInstant(ZoneOffset.UTC).toEpochMilli()) : 0;
@@ -144,7 +144,7 @@ final class OrderTerms {
             RequestFields.date(order, ExpireDate.FIELD).plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
     }
 
-    private static RequestedOrder terms(final FieldMap message) throws FieldNotFound {
+    private static RequestedOrder terms(final Fields message) throws FieldNotFound {
         final RequestedOrder order = new RequestedOrder();
         order.labels = FixLabels.read(message);
         order.flags = FuturesMessages.flags(message);
@@ -206,7 +206,7 @@ final class OrderTerms {
         return term.named(term.toString()).checked(text);
     }
 
-    private static Pricing peg(final FieldMap message) throws FieldNotFound {
+    private static Pricing peg(final Fields message) throws FieldNotFound {
         final String instructions = message.getString(ExecInst.FIELD);
         final boolean isPrimary = instructions.indexOf(ExecInst.PRIMARY_PEG) >= 0;
         if (isPrimary == instructions.indexOf(ExecInst.MARKET_PEG) >= 0) {
@@ -218,7 +218,7 @@ final class OrderTerms {
         return isPrimary ? Pricing.PRIMARY_PEG : Pricing.MARKET_PEG;
     }
 
-    private static OrderType type(final FieldMap order, final boolean isTrailing) throws FieldNotFound {
+    private static OrderType type(final Fields order, final boolean isTrailing) throws FieldNotFound {
         final OrderType limit = has(order, ExecInst.PARTICIPATE_DONT_INITIATE) ? OrderType.LIMIT_MAKER : OrderType.LIMIT;
         final boolean hasPrice = order.isSetField(Price.FIELD);
         final OrderType trailing = hasPrice ? OrderType.STOP_LOSS_LIMIT : OrderType.STOP_LOSS;
@@ -233,7 +233,7 @@ final class OrderTerms {
         };
     }
 
-    private static boolean has(final FieldMap order, final char instruction) {
+    private static boolean has(final Fields order, final char instruction) {
         return order.getOptionalString(ExecInst.FIELD).orElse("").indexOf(instruction) >= 0;
     }
 }

@@ -106,8 +106,8 @@ final class Orders {
         final FixOrder later = reported(order.orderId, "");
         if (later != null) {
             order.references = later.references;
+            known.remove(order.orderId);
         }
-        known.remove(order.orderId);
         known.put(order.orderId, order);
         entered.put(order.clientOrderId, order.orderId);
     }
@@ -153,7 +153,8 @@ final class Orders {
     /** An order by order id, or if that is 0 by ClOrdID, in its state after the reports that were sent; null if not cached. */
     FixOrder reported(final long orderId, final String clientOrderId) {
         final long id = orderId == 0 ? entered.getOrDefault(clientOrderId, 0L) : orderId;
-        return known.getOrDefault(id, ended.get(id));
+        final FixOrder open = known.get(id);
+        return open != null ? open : ended.get(id);
     }
 
     /** An order that was read from the engine, or its later state if that has been reported since. */
@@ -210,10 +211,13 @@ final class Orders {
         }, executor);
     }
 
-    /** The same without PostgreSQL: null also if the order has ended. */
+    /** The same without PostgreSQL: null also if the order has ended. An order id never becomes open again. */
     CompletableFuture<FixOrder> findOpen(final long orderId, final String clientOrderId) {
         final FixOrder order = known.get(orderId);
-        return order != null ? CompletableFuture.completedFuture(order) : query(orderId, clientOrderId)
+        if (order != null || ended.containsKey(orderId)) {
+            return CompletableFuture.completedFuture(order);
+        }
+        return query(orderId, clientOrderId)
             .thenCompose(page -> page.orders().isEmpty() ? CompletableFuture.completedFuture(null) : open(page));
     }
 

@@ -1,8 +1,6 @@
 package io.bourse.gateway.api.fix;
 
 import io.bourse.client.cluster.Protections;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.MsgType;
 import quickfix.field.NoQuoteSets;
 import quickfix.field.QuoteReqID;
@@ -25,27 +23,26 @@ final class ProtectionMessages {
     }
 
     /** It comes without a request, so it has only the standard fields that every client's dictionary knows. */
-    static Message triggered(final int quoteSetId) {
-        final Message message = Responses.of(MsgType.MASS_QUOTE_ACK);
+    static Outgoing triggered(final int quoteSetId) {
+        final Outgoing message = new Outgoing(MsgType.MASS_QUOTE_ACK);
         message.setInt(QuoteStatus.FIELD, QuoteStatus.REMOVED_FROM_MARKET);
         message.setString(Text.FIELD, "PROTECTION: A fill has reached a limit. Set the protection again before you quote.");
-        final Group set = Responses.entry(NoQuoteSets.FIELD, QuoteSetID.FIELD);
-        set.setInt(QuoteSetID.FIELD, quoteSetId);
-        message.addGroup(set);
+        message.addEntry(NoQuoteSets.FIELD, QuoteSetID.FIELD).setInt(QuoteSetID.FIELD, quoteSetId);
         return message;
     }
 
-    static Message status(final Message request, final Protections protections) {
-        final Message message = Responses.of(MsgType.MASS_QUOTE_ACK);
+    static Outgoing status(final Incoming request, final Protections protections) {
+        final Outgoing message = new Outgoing(MsgType.MASS_QUOTE_ACK);
         request.getOptionalString(QuoteStatusReqID.FIELD).ifPresent(id -> message.setString(QuoteReqID.FIELD, id));
         message.setInt(QuoteStatus.FIELD, QuoteStatus.QUERY);
-        protections.quoteSets().forEach(set -> message.addGroup(entry(set)));
+        protections.quoteSets().forEach(set -> addQuoteSet(message, set));
         return message;
     }
 
-    private static Group entry(final Protections.Status set) {
-        final Group entry = Responses.entry(NoQuoteSets.FIELD, QuoteSetID.FIELD, RequestFields.WINDOW_MS, RequestFields.MAX_LOTS,
-            RequestFields.MAX_FILLS, RequestFields.MAX_NET_LOTS, IS_TRIGGERED, WINDOW_LOTS, WINDOW_FILLS, WINDOW_NET_LOTS);
+    private static void addQuoteSet(final Outgoing message, final Protections.Status set) {
+        final Fields entry = message.addEntry(NoQuoteSets.FIELD, QuoteSetID.FIELD, RequestFields.WINDOW_MS,
+            RequestFields.MAX_LOTS, RequestFields.MAX_FILLS, RequestFields.MAX_NET_LOTS, IS_TRIGGERED, WINDOW_LOTS, WINDOW_FILLS,
+            WINDOW_NET_LOTS);
         entry.setInt(QuoteSetID.FIELD, set.quoteSetId());
         entry.setString(RequestFields.WINDOW_MS, Long.toString(TimeUnit.NANOSECONDS.toMillis(set.limits().windowNs())));
         entry.setString(RequestFields.MAX_LOTS, Long.toString(set.limits().maxLots()));
@@ -55,6 +52,5 @@ final class ProtectionMessages {
         entry.setString(WINDOW_LOTS, Long.toString(set.lots()));
         entry.setString(WINDOW_FILLS, Long.toString(set.fills()));
         entry.setString(WINDOW_NET_LOTS, Long.toString(set.netLots()));
-        return entry;
     }
 }

@@ -22,8 +22,6 @@ import io.bourse.persistence.query.History.OwnTradesQuery;
 import io.bourse.schema.Side;
 import io.bourse.trading.InstrumentState;
 import quickfix.FieldNotFound;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.LastRptRequested;
 import quickfix.field.MassStatusReqType;
 import quickfix.field.MsgType;
@@ -67,18 +65,18 @@ final class Queries {
      * @param messages runs on the event loop, just before they are sent
      * @param next     reads the part after this one; null after the last
      */
-    private record Page(Supplier<List<Message>> messages, Callable<Page> next) {
-        Page(final List<Message> messages, final Callable<Page> next) {
+    private record Page(Supplier<List<Outgoing>> messages, Callable<Page> next) {
+        Page(final List<Outgoing> messages, final Callable<Page> next) {
             this(() -> messages, next);
         }
     }
 
     /** The criteria of a TradeCaptureReportRequest. */
-    private record Trades(Message request, List<Instrument> instruments, long orderId, long fromNs, long toNs) {
+    private record Trades(Incoming request, List<Instrument> instruments, long orderId, long fromNs, long toNs) {
     }
 
     /** The SecurityStatusRequests that have subscribed, by instrument id. */
-    private final Map<Integer, Message> statusRequests = new HashMap<>();
+    private final Map<Integer, Incoming> statusRequests = new HashMap<>();
     private final FixSession session;
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
@@ -92,7 +90,7 @@ final class Queries {
     private final PositionUpdates positionUpdates;
     private final long accountId;
     /** The request whose response is being sent; null for none. */
-    private Message responded;
+    private Incoming responded;
     /** Null while a page is being read. */
     private Callable<Page> nextPage;
 
@@ -114,15 +112,14 @@ final class Queries {
         fields = new RequestFields(catalogue);
     }
 
-    /** Whether a message changes nothing, and therefore has no request number. */
-    static boolean isQuery(final Message message) {
-        final String type = Responses.type(message);
+    /** Whether a message of this MsgType changes nothing, and therefore has no request number. */
+    static boolean isQuery(final String type) {
         return TYPES.contains(type) || MsgType.ORDER_STATUS_REQUEST.equals(type) || MsgType.LIST_STATUS_REQUEST.equals(type);
     }
 
     /** Responds to a message of one of the {@link #TYPES}. */
-    void respond(final Message request) throws FieldNotFound {
-        switch (Responses.type(request)) {
+    void respond(final Incoming request) throws FieldNotFound {
+        switch (request.type()) {
             case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(request);
             case MsgType.SECURITY_STATUS_REQUEST -> securityStatus(request);
             case MsgType.SECURITY_LIST_REQUEST -> begin(request, securityList(request));
@@ -164,14 +161,14 @@ final class Queries {
     }
 
     /** A request that is rejected as busy must not change the subscription. */
-    private void positions(final Message request) {
+    private void positions(final Incoming request) {
         requireIdle();
         final Callable<Page> page = onePage(futures.positions(request));
         positionUpdates.hold();
         begin(request, page);
     }
 
-    private void begin(final Message request, final Callable<Page> firstPage) {
+    private void begin(final Incoming request, final Callable<Page> firstPage) {
         requireIdle();
         responded = request;
         nextPage = firstPage;
@@ -190,7 +187,7 @@ final class Queries {
         send();
     }
 
-    private void securityStatus(final Message request) throws FieldNotFound {
+    private void securityStatus(final Incoming request) throws FieldNotFound {
         final Instrument instrument = fields.instrument(request);
         final char type = request.getChar(SubscriptionRequestType.FIELD);
         if (type == MarketData.UNSUBSCRIBE) {
@@ -215,14 +212,14 @@ final class Queries {
 
     /** A slow client misses a mark, which the next one replaces. */
     void onMark(final Mark mark) {
-        final Message request = statusRequests.get(mark.instrumentId());
+        final Incoming request = statusRequests.get(mark.instrumentId());
         final Instrument instrument = catalogue.instrument(mark.instrumentId());
         if (request != null && instrument != null && session.hasRoom()) {
             session.send(FuturesMessages.status(request, instrument, mark));
         }
     }
 
-    private static Callable<Page> onePage(final Supplier<List<Message>> messages) {
+    private static Callable<Page> onePage(final Supplier<List<Outgoing>> messages) {
         return () -> new Page(messages.get(), null);
     }
 
@@ -232,7 +229,7 @@ final class Queries {
         }
     }
 
-    private Callable<Page> securityList(final Message request) throws FieldNotFound {
+    private Callable<Page> securityList(final Incoming request) throws FieldNotFound {
         RequestFields.choice(request, SubscriptionRequestType.FIELD, "0");
         final List<Instrument> instruments = switch (RequestFields.choice(request, SecurityListRequestType.FIELD, "4", "0",
             "1")) {
@@ -243,18 +240,18 @@ final class Queries {
         return () -> securities(request, instruments, 0);
     }
 
-    private static Page securities(final Message request, final List<Instrument> all, final int from) {
+    private static Page securities(final Incoming request, final List<Instrument> all, final int from) {
         final int to = Math.min(all.size(), from + SECURITIES_OF_MESSAGE);
         return new Page(List.of(QueryResponses.securityList(request, all, from, to)),
             to == all.size() ? null : () -> securities(request, all, to));
     }
 
     /** The instrument of a request, or all if it names none. */
-    private List<Instrument> instruments(final Message request) throws FieldNotFound {
+    private List<Instrument> instruments(final Incoming request) throws FieldNotFound {
         return request.isSetField(Symbol.FIELD) ? List.of(fields.instrument(request)) : catalogue.all();
     }
 
-    private Callable<Page> massStatus(final Message request) throws FieldNotFound {
+    private Callable<Page> massStatus(final Incoming request) throws FieldNotFound {
         final int sideTag = quickfix.field.Side.FIELD;
         final boolean isAll = "7".equals(RequestFields.choice(request, MassStatusReqType.FIELD, "7", "1"));
         final int instrumentId = isAll ? 0 : fields.instrument(request).instrumentId();
@@ -264,7 +261,7 @@ final class Queries {
 
     /** The last report is marked, so each page holds one back. {@code held} is that of the page before, or null. */
     private Page openOrders(
-        final Message request, final int instrumentId, final Side side, final long afterOrderId, final FixOrder held) {
+        final Incoming request, final int instrumentId, final Side side, final long afterOrderId, final FixOrder held) {
         final OrderPage page = cluster.openOrders(accountId, instrumentId, afterOrderId).join();
         RequestErrors.requireOk(page.code());
         final List<FixOrder> open = new ArrayList<>(held == null ? List.of() : List.of(held));
@@ -283,20 +280,20 @@ final class Queries {
     }
 
     /** Reports may have been sent since the orders were read, and a status must not take them back. */
-    private List<Message> statuses(final Message request, final List<FixOrder> open) {
+    private List<Outgoing> statuses(final Incoming request, final List<FixOrder> open) {
         return open.stream().map(order -> QueryResponses.massStatus(request, orders.newest(order))).toList();
     }
 
-    private List<Message> lastStatuses(final Message request, final List<FixOrder> open) {
-        final List<Message> reports = open.isEmpty() ? List.of(QueryResponses.noOrders(request)) : statuses(request, open);
+    private List<Outgoing> lastStatuses(final Incoming request, final List<FixOrder> open) {
+        final List<Outgoing> reports = open.isEmpty() ? List.of(QueryResponses.noOrders(request)) : statuses(request, open);
         reports.getLast().setBoolean(LastRptRequested.FIELD, true);
         return reports;
     }
 
-    private Callable<Page> tradeCapture(final Message request) throws FieldNotFound {
+    private Callable<Page> tradeCapture(final Incoming request) throws FieldNotFound {
         RequestFields.choice(request, SubscriptionRequestType.FIELD, "0");
         RequestFields.choice(request, TradeRequestType.FIELD, "0", "1");
-        final List<Group> dates = request.getGroups(NoDates.FIELD);
+        final List<Fields> dates = request.getGroups(NoDates.FIELD);
         if (dates.size() > 2) {
             throw RequestCode.OUT_OF_RANGE.error("NoDates (580) must be 1 or 2.");
         }
@@ -311,7 +308,7 @@ final class Queries {
     }
 
     /** The first or last instant of a TransactTime, which has milliseconds, or else of a TradeDate. */
-    private static long timeNs(final Group date, final boolean isEnd) throws FieldNotFound {
+    private static long timeNs(final Fields date, final boolean isEnd) throws FieldNotFound {
         final LocalDateTime time;
         if (date.isSetField(TransactTime.FIELD)) {
             time = date.getUtcTimeStamp(TransactTime.FIELD).truncatedTo(ChronoUnit.MILLIS).plusNanos(isEnd ? 999_999 : 0);
@@ -325,7 +322,7 @@ final class Queries {
     /** The trades of one instrument from an id on. {@code count} were sent before them. */
     private Page trades(final Trades wanted, final int index, final long fromTradeId, final int count) {
         if (index == wanted.instruments.size()) {
-            final Message end = QueryResponses.tradesAck(wanted.request, TradeRequestStatus.COMPLETED);
+            final Outgoing end = QueryResponses.tradesAck(wanted.request, TradeRequestStatus.COMPLETED);
             end.setInt(TotNumTradeReports.FIELD, count);
             return new Page(List.of(end), null);
         }
@@ -333,7 +330,7 @@ final class Queries {
         final List<OwnTradeRow> rows = history.ownTrades(new OwnTradesQuery(accountId, instrument.instrumentId(),
             wanted.orderId, fromTradeId, Long.MAX_VALUE, wanted.fromNs, wanted.toNs, true), TRADES_OF_PAGE);
         final long nextId = rows.size() < TRADES_OF_PAGE ? 0 : rows.getLast().tradeId() + 1;
-        final List<Message> reports = rows.stream().map(row -> QueryResponses.trade(wanted.request, instrument, row)).toList();
+        final List<Outgoing> reports = rows.stream().map(row -> QueryResponses.trade(wanted.request, instrument, row)).toList();
         return new Page(reports, () -> trades(wanted, nextId == 0 ? index + 1 : index, nextId, count + reports.size()));
     }
 }

@@ -8,8 +8,6 @@ import io.bourse.gateway.transport.request.ServerCode;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.persistence.query.History.OwnTradeRow;
 import io.bourse.trading.InstrumentState;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.AvgPx;
 import quickfix.field.CommCurrency;
 import quickfix.field.CommType;
@@ -27,7 +25,6 @@ import quickfix.field.MDReqID;
 import quickfix.field.MDReqRejReason;
 import quickfix.field.MassStatusReqID;
 import quickfix.field.MinTradeVol;
-import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NoRelatedSym;
 import quickfix.field.NoSides;
@@ -55,7 +52,6 @@ import quickfix.field.TradeRequestStatus;
 import quickfix.field.TradeRequestType;
 import quickfix.field.TransactTime;
 
-import java.time.LocalDateTime;
 import java.util.List;
 
 /** Creates the messages that response {@link Queries}. */
@@ -72,16 +68,15 @@ final class QueryResponses {
     }
 
     /** The reject of a request, in the message that FIX has for it. */
-    static Message refusal(final Message request, final RequestError reason) {
+    static Outgoing refusal(final Incoming request, final RequestError reason) {
         final boolean isUnknown = reason.code() == TradingCode.UNKNOWN_SYMBOL;
-        final Message response;
-        switch (Responses.type(request)) {
+        final Outgoing response;
+        switch (request.type()) {
             case MsgType.MARKET_DATA_REQUEST -> {
                 response = response(MsgType.MARKET_DATA_REQUEST_REJECT, request, MDReqID.FIELD);
                 final boolean isOverloaded = reason.code() == RequestCode.TOO_MANY_SUBSCRIPTIONS ||
-                    reason.code() instanceof RateCode ||
-            reason.code() instanceof ServerCode;
-        if (isUnknown || isOverloaded) {
+                    reason.code() instanceof RateCode || reason.code() instanceof ServerCode;
+                if (isUnknown || isOverloaded) {
                     response.setChar(MDReqRejReason.FIELD,
                         isUnknown ? MDReqRejReason.UNKNOWN_SYMBOL : MDReqRejReason.INSUFFICIENT_BANDWIDTH);
                 }
@@ -95,8 +90,8 @@ final class QueryResponses {
                 response = response(MsgType.SECURITY_STATUS, request, SecurityStatusReqID.FIELD, Symbol.FIELD);
                 response.setInt(SecurityTradingStatus.FIELD, UNKNOWN);
             }
-            default -> response = Responses.refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(),
-                Responses.type(request), request.getOptionalString(MassStatusReqID.FIELD)
+            default -> response = Responses.refusal(request.msgSeqNumText(),
+                request.type(), request.getOptionalString(MassStatusReqID.FIELD)
                     .or(() -> request.getOptionalString(SecurityReqID.FIELD))
                     .or(() -> request.getOptionalString(QuoteStatusReqID.FIELD))
                     .or(() -> request.getOptionalString(SecurityStatusReqID.FIELD)).orElse(""), reason);
@@ -106,16 +101,16 @@ final class QueryResponses {
     }
 
     /** A message that repeats some fields of its request. */
-    static Message response(final String type, final Message request, final int... tags) {
-        final Message response = Responses.of(type);
+    static Outgoing response(final String type, final Incoming request, final int... tags) {
+        final Outgoing response = new Outgoing(type);
         for (final int tag : tags) {
             Responses.copy(request, response, tag);
         }
         return response;
     }
 
-    static Message securityStatus(final Message request, final InstrumentState state) {
-        final Message response = response(MsgType.SECURITY_STATUS, request, SecurityStatusReqID.FIELD, Symbol.FIELD);
+    static Outgoing securityStatus(final Incoming request, final InstrumentState state) {
+        final Outgoing response = response(MsgType.SECURITY_STATUS, request, SecurityStatusReqID.FIELD, Symbol.FIELD);
         response.setInt(SecurityTradingStatus.FIELD, switch (state) {
             case TRADING -> READY;
             case HALT, CANCEL_ONLY -> HALTED;
@@ -128,34 +123,33 @@ final class QueryResponses {
     }
 
     /** A fragment of a SecurityList. FIX 4.4 has no field for the step of prices, so that is in the text. */
-    static Message securityList(final Message request, final List<Instrument> all, final int from, final int to) {
-        final Message response = response(MsgType.SECURITY_LIST, request, SecurityReqID.FIELD);
+    static Outgoing securityList(final Incoming request, final List<Instrument> all, final int from, final int to) {
+        final Outgoing response = response(MsgType.SECURITY_LIST, request, SecurityReqID.FIELD);
         response.setString(SecurityResponseID.FIELD, request.getOptionalString(SecurityReqID.FIELD).orElseThrow() + "-" + from);
         response.setInt(SecurityRequestResult.FIELD, SecurityRequestResult.VALID_REQUEST);
         response.setInt(TotNoRelatedSym.FIELD, all.size());
         response.setBoolean(LastFragment.FIELD, to == all.size());
         for (final Instrument instrument : all.subList(from, to)) {
-            final Group entry =
-                Responses.entry(NoRelatedSym.FIELD, Symbol.FIELD, Currency.FIELD, RoundLot.FIELD, MinTradeVol.FIELD, Text.FIELD);
+            final Fields entry = response.addEntry(
+                NoRelatedSym.FIELD, Symbol.FIELD, Currency.FIELD, RoundLot.FIELD, MinTradeVol.FIELD, Text.FIELD);
             entry.setString(Symbol.FIELD, instrument.symbol());
             entry.setString(Currency.FIELD, instrument.quote().symbol());
             entry.setString(RoundLot.FIELD, instrument.quantityText(instrument.quantityStepLots()));
             entry.setString(MinTradeVol.FIELD, instrument.quantityText(instrument.minQuantityLots()));
             entry.setString(Text.FIELD, "tick_size " + instrument.priceText(instrument.priceStepTicks()));
-            response.addGroupRef(entry);
         }
         return response;
     }
 
-    static Message massStatus(final Message request, final FixOrder order) {
-        final Message response = Responses.status(order, FixSession.NO_REPORT);
+    static Outgoing massStatus(final Incoming request, final FixOrder order) {
+        final Outgoing response = Responses.status(order, FixSession.NO_REPORT);
         Responses.copy(request, response, MassStatusReqID.FIELD);
         return response;
     }
 
     /** The only report of a mass status without orders. */
-    static Message noOrders(final Message request) {
-        final Message response = response(MsgType.EXECUTION_REPORT, request, MassStatusReqID.FIELD);
+    static Outgoing noOrders(final Incoming request) {
+        final Outgoing response = response(MsgType.EXECUTION_REPORT, request, MassStatusReqID.FIELD);
         response.setString(OrderID.FIELD, Responses.NO_ORDER);
         response.setString(ExecID.FIELD, FixSession.NO_REPORT);
         response.setChar(ExecType.FIELD, ExecType.ORDER_STATUS);
@@ -168,8 +162,8 @@ final class QueryResponses {
         return response;
     }
 
-    static Message tradesAck(final Message request, final int status) {
-        final Message response =
+    static Outgoing tradesAck(final Incoming request, final int status) {
+        final Outgoing response =
             response(MsgType.TRADE_CAPTURE_REPORT_REQUEST_ACK, request, TradeRequestID.FIELD, TradeRequestType.FIELD);
         response.setInt(TradeRequestResult.FIELD, TradeRequestResult.SUCCESSFUL);
         response.setInt(TradeRequestStatus.FIELD, status);
@@ -177,25 +171,23 @@ final class QueryResponses {
     }
 
     /** A TradeCaptureReport with the account's side of a trade. */
-    static Message trade(final Message request, final Instrument instrument, final OwnTradeRow trade) {
-        final Message report = response(MsgType.TRADE_CAPTURE_REPORT, request, TradeRequestID.FIELD);
+    static Outgoing trade(final Incoming request, final Instrument instrument, final OwnTradeRow trade) {
+        final Outgoing report = response(MsgType.TRADE_CAPTURE_REPORT, request, TradeRequestID.FIELD);
         final char side = trade.isBuyer() ? Side.BUY : Side.SELL;
-        final LocalDateTime time = Responses.time(trade.timestampNs());
         report.setString(TradeReportID.FIELD, instrument.symbol() + "-" + trade.tradeId() + "-" + side);
         report.setString(SecondaryExecID.FIELD, Long.toString(trade.tradeId()));
         report.setBoolean(PreviouslyReported.FIELD, true);
         report.setString(Symbol.FIELD, instrument.symbol());
         report.setString(LastQty.FIELD, instrument.quantityText(trade.quantityLots()));
         report.setString(LastPx.FIELD, instrument.priceText(trade.priceTicks()));
-        report.setUtcDateOnly(TradeDate.FIELD, time.toLocalDate());
-        report.setUtcTimeStamp(TransactTime.FIELD, time, true);
-        final Group entry = Responses.entry(
+        report.setString(TradeDate.FIELD, UtcTimes.date(trade.timestampNs()));
+        report.setString(TransactTime.FIELD, UtcTimes.timestamp(trade.timestampNs()));
+        final Fields entry = report.addEntry(
             NoSides.FIELD, Side.FIELD, OrderID.FIELD, Commission.FIELD, CommType.FIELD, CommCurrency.FIELD, GrossTradeAmt.FIELD);
         entry.setChar(Side.FIELD, side);
         entry.setString(OrderID.FIELD, Long.toString(trade.orderId()));
         Responses.setFee(entry, instrument.feeAsset(trade.feeAssetId(), trade.isBuyer()), trade.fee());
         entry.setString(GrossTradeAmt.FIELD, instrument.quoteText(trade.quoteAmount()));
-        report.addGroupRef(entry);
         return report;
     }
 }

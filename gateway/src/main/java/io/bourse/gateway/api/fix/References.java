@@ -1,8 +1,6 @@
 package io.bourse.gateway.api.fix;
 
 import io.bourse.gateway.transport.request.RequestCode;
-import quickfix.FieldMap;
-import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.AccountType;
 import quickfix.field.AcctIDSource;
@@ -33,7 +31,7 @@ record References(Map<Integer, String> values) {
         MsgType.MASS_QUOTE_ACK, List.of(Account.FIELD, AcctIDSource.FIELD, AccountType.FIELD));
 
     /** Refuses a request or an entry of a list with a value that is too long to be kept. */
-    static void check(final FieldMap request) {
+    static void check(final Fields request) {
         for (final int tag : OF_ORDERS) {
             if (request.getOptionalString(tag).orElse("").length() > LENGTH_MAX) {
                 throw RequestCode.OUT_OF_RANGE.error("The field " + tag + " may have at most " + LENGTH_MAX + " characters.");
@@ -42,24 +40,30 @@ record References(Map<Integer, String> values) {
     }
 
     /** These fields, replaced by those that a request has. */
-    References with(final FieldMap request) {
-        final Map<Integer, String> all = new HashMap<>(values);
-        OF_ORDERS.forEach(tag -> request.getOptionalString(tag).ifPresent(value -> all.put(tag, value)));
-        return all.equals(values) ? this : new References(Map.copyOf(all));
+    References with(final Fields request) {
+        Map<Integer, String> all = values;
+        for (final int tag : OF_ORDERS) {
+            final String value = request.getOptionalString(tag).orElse(null);
+            if (value != null && !value.equals(all.get(tag))) {
+                all = new HashMap<>(all);
+                all.put(tag, value);
+            }
+        }
+        return all == values ? this : new References(Map.copyOf(all));
     }
 
     /** Sets the fields that the response may have, and returns it. */
-    Message addTo(final Message response) {
-        for (final int tag : ALLOWED.getOrDefault(Responses.type(response), List.of())) {
-            if (values.containsKey(tag)) {
-                response.setString(tag, values.get(tag));
+    Outgoing addTo(final Outgoing response) {
+        values.forEach((tag, value) -> {
+            if (ALLOWED.getOrDefault(response.type(), List.of()).contains(tag)) {
+                response.setString(tag, value);
             }
-        }
+        });
         return response;
     }
 
     /** Repeats the fields of a request in its response, and returns that. */
-    static Message echo(final FieldMap request, final Message response) {
+    static Outgoing echo(final Fields request, final Outgoing response) {
         return NONE.with(request).addTo(response);
     }
 }

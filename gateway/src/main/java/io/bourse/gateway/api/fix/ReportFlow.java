@@ -9,9 +9,6 @@ import io.bourse.gateway.trading.reports.Report;
 import io.bourse.gateway.trading.reports.ReportParser;
 import io.bourse.gateway.trading.reports.ReportReader;
 import io.bourse.trading.SessionCode;
-import quickfix.Message;
-import quickfix.field.PossDupFlag;
-import quickfix.field.PossResend;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +36,7 @@ final class ReportFlow {
         OLDER_STORE
     }
 
-    private record Held(Message message, long report) {
+    private record Held(Outgoing message, long report) {
     }
 
     private final List<Held> held = new ArrayList<>();
@@ -292,12 +289,12 @@ final class ReportFlow {
     }
 
     /** Sends the result of a lookup, if it has one. Later reports do not wait for it. */
-    void sendWhenFound(final Supplier<CompletableFuture<Message>> lookup, final long report) {
+    void sendWhenFound(final Supplier<CompletableFuture<Outgoing>> lookup, final long report) {
         slowResponses.add(lookup, response -> send(response, report), report);
     }
 
     /** Keeps a message, which may still be changed, and those after it until {@link #release}. */
-    void hold(final Message message, final long report) {
+    void hold(final Outgoing message, final long report) {
         held.add(new Held(message, report));
     }
 
@@ -307,7 +304,7 @@ final class ReportFlow {
     }
 
     /** Sends the message for a report, or with 0 one that follows from the report before. */
-    void send(final Message message, final long report) {
+    void send(final Outgoing message, final long report) {
         if (held.isEmpty()) {
             write(message, report);
         } else {
@@ -315,13 +312,9 @@ final class ReportFlow {
         }
     }
 
-    private void write(final Message message, final long report) {
-        if (report != 0 && report <= resentReport) {
-            message.getHeader().setBoolean(PossResend.FIELD, true);
-        }
-        if (report != 0 && report < firstReport) {
-            message.getHeader().setBoolean(PossDupFlag.FIELD, true);
-        }
+    private void write(final Outgoing message, final long report) {
+        message.mayBeResent = report != 0 && report <= resentReport;
+        message.mayBeDuplicate = report != 0 && report < firstReport;
         lastSentReport = Math.max(lastSentReport, report);
         session.send(message);
     }

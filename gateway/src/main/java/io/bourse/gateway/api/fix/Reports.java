@@ -13,8 +13,6 @@ import io.bourse.gateway.transport.request.ServerCode;
 import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
-import quickfix.FieldMap;
-import quickfix.Message;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecRestatementReason;
 import quickfix.field.ExecType;
@@ -61,7 +59,7 @@ final class Reports {
      * The report of a cancel while a request for it is unanswered. Somebody else may have been quicker, so it waits for the end
      * of its command, whose reports have one time.
      */
-    private record Claim(Requests.Request request, Message report, String original, long timeNs) {
+    private record Claim(Requests.Request request, Outgoing report, String original, long timeNs) {
     }
 
     Reports(
@@ -126,7 +124,7 @@ final class Reports {
     }
 
     private void noteEntry(final FixOrder order) {
-        final FieldMap entry = requests.entryOf(order);
+        final Fields entry = requests.entryOf(order);
         order.quoteId = requests.quoteId(order.quoteSetId());
         if (entry != null) {
             order.references = order.references.with(entry);
@@ -163,7 +161,7 @@ final class Reports {
 
     private void onFill(final FixOrder order, final OrderChange.Fill fill) {
         final char status = order.statusAt(fill.remainingLots());
-        final Message report = Responses.report(order, execId(), ExecType.TRADE, status, fill.remainingLots());
+        final Outgoing report = Responses.report(order, execId(), ExecType.TRADE, status, fill.remainingLots());
         report.setString(LastPx.FIELD, order.instrument.priceText(fill.priceTicks()));
         report.setString(LastQty.FIELD, order.instrument.quantityText(fill.lots()));
         report.setString(SecondaryExecID.FIELD, Long.toString(fill.tradeId()));
@@ -176,8 +174,9 @@ final class Reports {
         }
     }
 
-    private Message restated(final FixOrder order, final long remainingLots, final int reason, final String text) {
-        final Message report = Responses.report(order, execId(), ExecType.RESTATED, order.statusAt(remainingLots), remainingLots);
+    private Outgoing restated(final FixOrder order, final long remainingLots, final int reason, final String text) {
+        final Outgoing report =
+            Responses.report(order, execId(), ExecType.RESTATED, order.statusAt(remainingLots), remainingLots);
         report.setInt(ExecRestatementReason.FIELD, reason);
         report.setString(Text.FIELD, text);
         return report;
@@ -195,7 +194,8 @@ final class Reports {
             orders.onRenamed(order, clientOrderId(request));
             order.references = order.references.with(request.message());
         }
-        final Message report = Responses.report(order, execId(), ExecType.REPLACED, order.statusAt(remainingLots), remainingLots);
+        final Outgoing report =
+            Responses.report(order, execId(), ExecType.REPLACED, order.statusAt(remainingLots), remainingLots);
         if (isOwn || !original.isEmpty() && !original.equals(order.clientOrderId)) {
             report.setString(OrigClOrdID.FIELD, original.isEmpty() ? original(request) : original);
         }
@@ -209,7 +209,7 @@ final class Reports {
             default -> null;
         };
         final char execType = order.status() == OrdStatus.CANCELED ? ExecType.CANCELED : ExecType.EXPIRED;
-        final Message report = Responses.report(order, execId(), execType, order.status(), closed.remainingLots());
+        final Outgoing report = Responses.report(order, execId(), execType, order.status(), closed.remainingLots());
         report.setString(Text.FIELD, closed.reason().name());
         if (request == null) {
             send(report);
@@ -269,7 +269,7 @@ final class Reports {
 
     /** The reject of a cancel or replace has the state of the order, unless that cannot be found. */
     private void onRefused(final Requests.Request request, final RequestError reason, final long report) {
-        final Message message = request.message();
+        final Incoming message = request.message();
         final String original = original(request);
         final boolean isAboutItsId = List.<ErrorCode>of(TradingCode.DUPLICATE_CLIENT_ORDER_ID,
             TradingCode.INVALID_CLIENT_ORDER_ID, TradingCode.MAYBE_ENTERED).contains(reason.code());
@@ -286,7 +286,7 @@ final class Reports {
         }
         final long orderId = request.orderId() == 0 ? requests.orderId(message, original) : request.orderId();
         final FixOrder reported = orders.reported(orderId, original);
-        final Function<FixOrder, Message> reject =
+        final Function<FixOrder, Outgoing> reject =
             order -> order == null ? Responses.refusal(message, id(report), reason) : Responses.refusal(message, reason, order);
         if (reported != null || !orders.mayFind(orderId, original)) {
             flow.send(reject.apply(reported), report);
@@ -298,14 +298,14 @@ final class Reports {
     /** Sends the response to a request, unless the reports of its orders are the response. */
     private void onExecuted(final Requests.Request request, final Report.RequestDone done) {
         final char type = RequestNumber.type(request.number());
-        final Message message = request.message();
+        final Incoming message = request.message();
         final long report = stamp.number();
         final boolean isEntered = !entered.isEmpty() && entered.getFirst().orderId == done.orderId();
-        if (FuturesMessages.MARGIN_CHANGE_REQUEST.equals(Responses.type(message))) {
+        if (FuturesMessages.MARGIN_CHANGE_REQUEST.equals(message.type())) {
             flow.send(FuturesMessages.changed(message), report);
         } else if (type == 'q') {
             flow.send(Responses.massCancelled(message, done.count()), report);
-        } else if (MsgType.QUOTE_CANCEL.equals(Responses.type(message))) {
+        } else if (MsgType.QUOTE_CANCEL.equals(message.type())) {
             if (RequestNumber.isLastPart(request.number())) {
                 flow.send(Responses.quotesCancelled(message), report);
             }
@@ -345,17 +345,17 @@ final class Reports {
         }
     }
 
-    private static String listId(final Message request) {
+    private static String listId(final Incoming request) {
         return request.getOptionalString(ListID.FIELD).orElseThrow();
     }
 
-    private void send(final Message report) {
-        report.setUtcTimeStamp(TransactTime.FIELD, Responses.time(stamp.timeNs()), true);
+    private void send(final Outgoing report) {
+        report.setString(TransactTime.FIELD, UtcTimes.timestamp(stamp.timeNs()));
         flow.send(report, stamp.number());
     }
 
-    private void hold(final Message report) {
-        report.setUtcTimeStamp(TransactTime.FIELD, Responses.time(stamp.timeNs()), true);
+    private void hold(final Outgoing report) {
+        report.setString(TransactTime.FIELD, UtcTimes.timestamp(stamp.timeNs()));
         flow.hold(report, stamp.number());
     }
 

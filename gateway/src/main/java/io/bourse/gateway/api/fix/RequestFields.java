@@ -15,10 +15,7 @@ import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.Side;
 import quickfix.FieldException;
-import quickfix.FieldMap;
 import quickfix.FieldNotFound;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.BidPx;
 import quickfix.field.BidSize;
 import quickfix.field.DefBidSize;
@@ -65,6 +62,7 @@ final class RequestFields {
     private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS, MAX_NET_LOTS);
     private static final Set<Integer> OF_ORDER = FixFlags.tagsAnd(OrderTerms.PREVENTION_MODE);
     private static final int LIST_WEIGHT = 20;
+    private static final int DIGITS_MAX = 18;
     private static final LocalDateTime FIRST_TIME = Responses.time(0);
     private static final LocalDateTime LAST_TIME = Responses.time(Long.MAX_VALUE);
 
@@ -75,8 +73,8 @@ final class RequestFields {
     }
 
     /** Causes a Reject for a user-defined field that would be ignored. QuickFIX/J can only accept all of them or none. */
-    static void rejectUnknownFields(final Message message) {
-        final String type = Responses.type(message);
+    static void rejectUnknownFields(final Incoming message) {
+        final String type = message.type();
         rejectUnknownFields(message, RequestNumber.isNumbered(type), switch (type) {
             case MsgType.MASS_QUOTE -> PROTECTION;
             case FuturesMessages.MARGIN_CHANGE_REQUEST -> Set.of(FuturesField.MARGIN_ACTION.tag(),
@@ -88,22 +86,21 @@ final class RequestFields {
         });
     }
 
-    private static void rejectUnknownFields(final FieldMap fields, final boolean isRequest, final Set<Integer> known) {
-        fields.iterator().forEachRemaining(field -> {
-            final boolean isKnown = known.contains(field.getTag()) || isRequest && field.getTag() == Deadlines.DEADLINE;
-            if (field.getTag() >= StandardFields.FIRST_USER_DEFINED && !isKnown) {
-                throw new FieldException(SessionRejectReason.INVALID_TAG_NUMBER, field.getTag());
+    private static void rejectUnknownFields(final Fields fields, final boolean isRequest, final Set<Integer> known) {
+        fields.forEachTag(tag -> {
+            if (tag >= StandardFields.FIRST_USER_DEFINED && !known.contains(tag) && !(isRequest && tag == Deadlines.DEADLINE)) {
+                throw new FieldException(SessionRejectReason.INVALID_TAG_NUMBER, tag);
             }
         });
         for (final int tag : fields.groupKeys()) {
-            for (final Group entry : fields.getGroups(tag)) {
+            for (final Fields entry : fields.getGroups(tag)) {
                 rejectUnknownFields(entry, isRequest, tag == NoOrders.FIELD ? OF_ORDER : Set.of());
             }
         }
     }
 
     /** A field that must have one of these values; the first one if it is missing. */
-    static String choice(final FieldMap fields, final int tag, final String... values) {
+    static String choice(final Fields fields, final int tag, final String... values) {
         final String value = fields.getOptionalString(tag).orElse(values[0]);
         if (!List.of(values).contains(value)) {
             throw TradingCode.INVALID_SETTING.error("The field " + tag + " must be " + String.join(" or ", values) + ".");
@@ -112,28 +109,32 @@ final class RequestFields {
     }
 
     /** How many requests a message counts as: one for each order or quote, and more for each list or book. */
-    static int weight(final Message message) {
-        if (Queries.TYPES.contains(Responses.type(message)) || MsgType.QUOTE_CANCEL.equals(Responses.type(message))) {
+    static int weight(final Incoming message) {
+        if (Queries.TYPES.contains(message.type()) || MsgType.QUOTE_CANCEL.equals(message.type())) {
             return LIST_WEIGHT * Math.max(1, message.getGroupCount(NoRelatedSym.FIELD));
         }
-        return Math.max(1, message.getGroupCount(NoOrders.FIELD) +
-            message.getGroups(NoQuoteSets.FIELD).stream().mapToInt(set -> set.getGroupCount(NoQuoteEntries.FIELD)).sum());
+        int count = message.getGroupCount(NoOrders.FIELD);
+        for (final Fields set : message.getGroups(NoQuoteSets.FIELD)) {
+            count += set.getGroupCount(NoQuoteEntries.FIELD);
+        }
+        return Math.max(1, count);
     }
 
-    OrderForm order(final FieldMap order) throws FieldNotFound {
+    OrderForm order(final Fields order) throws FieldNotFound {
         return OrderTerms.read(order, instrument(order));
     }
 
     /** A number of FIX, which may begin or end with its point, as the other protocols write it. */
-    static String decimal(final FieldMap fields, final int tag) throws FieldNotFound {
+    static String decimal(final Fields fields, final int tag) throws FieldNotFound {
         return decimal(fields.getString(tag));
     }
 
     private static String decimal(final String text) {
-        return (text.startsWith(".") ? "0" : "") + text + (text.endsWith(".") ? "0" : "");
+        final String begun = text.startsWith(".") ? "0" + text : text;
+        return text.endsWith(".") ? begun + "0" : begun;
     }
 
-    static LocalDate date(final FieldMap fields, final int tag) throws FieldNotFound {
+    static LocalDate date(final Fields fields, final int tag) throws FieldNotFound {
         try {
             return LocalDate.parse(fields.getString(tag), DateTimeFormatter.BASIC_ISO_DATE);
         } catch (final DateTimeParseException wrong) {
@@ -150,14 +151,14 @@ final class RequestFields {
     }
 
     /** The orders of a NewOrderList. A mode of self-trade prevention before them applies to those that have none. */
-    static List<Group> orders(final Message list) throws FieldNotFound {
+    static List<Fields> orders(final Incoming list) throws FieldNotFound {
         choice(list, ListExecInstType.FIELD, "1");
         choice(list, LastFragment.FIELD, "Y");
-        final List<Group> orders = list.getGroups(NoOrders.FIELD);
+        final List<Fields> orders = list.getGroups(NoOrders.FIELD);
         if (orders.isEmpty() || orders.size() > TradingClient.BATCH_MAX || orders.size() != list.getInt(TotNoOrders.FIELD)) {
             throw invalidList("NoOrders (73) must be 1 to " + TradingClient.BATCH_MAX + " and equal to TotNoOrders (68).");
         }
-        for (final Group order : orders) {
+        for (final Fields order : orders) {
             if (list.isSetField(OrderTerms.PREVENTION_MODE) && !order.isSetField(OrderTerms.PREVENTION_MODE)) {
                 order.setString(OrderTerms.PREVENTION_MODE, list.getString(OrderTerms.PREVENTION_MODE));
             }
@@ -166,19 +167,19 @@ final class RequestFields {
     }
 
     /** A NewOrderList whose orders depend on each other. */
-    NewOrderList list(final Message list) throws FieldNotFound {
+    NewOrderList list(final Incoming list) throws FieldNotFound {
         final String name = list.getString(ListExecInst.FIELD);
         if (!name.matches("OCO|OTO|OTOCO")) {
             throw invalidList("ListExecInst (69) must be OCO, OTO or OTOCO.");
         }
         final OrderListType type = OrderListType.valueOf(name);
-        final List<Group> orders = orders(list);
+        final List<Fields> orders = orders(list);
         if (orders.size() != (type == OrderListType.OTOCO ? 3 : 2)) {
             throw invalidList("NoOrders (73) must be 2 for OCO and OTO, and 3 for OTOCO.");
         }
         final int instrumentId = instrument(orders.getFirst()).instrumentId();
         final List<ClusterRequests.ListedOrder> listed = new ArrayList<>();
-        for (final Group order : orders) {
+        for (final Fields order : orders) {
             if (instrument(order).instrumentId() != instrumentId) {
                 throw invalidList("All orders must have the same Symbol (55).");
             }
@@ -190,7 +191,7 @@ final class RequestFields {
         return new NewOrderList(instrumentId, type, listId(list), listed);
     }
 
-    static String listId(final Message message) throws FieldNotFound {
+    static String listId(final Incoming message) throws FieldNotFound {
         OrderForm.checkClientOrderId(message.getString(ListID.FIELD));
         return message.getString(ListID.FIELD);
     }
@@ -199,12 +200,12 @@ final class RequestFields {
         return TradingCode.INVALID_ORDER_LIST.error(text);
     }
 
-    static int quoteSetId(final Message massQuote) {
+    static int quoteSetId(final Incoming massQuote) {
         return (int) number(quoteSet(massQuote), QuoteSetID.FIELD, Integer.MAX_VALUE);
     }
 
     /** The limits that a MassQuote sets; null if it has quotes instead. */
-    static Protections.Limits protection(final Message massQuote) {
+    static Protections.Limits protection(final Incoming massQuote) {
         if (PROTECTION.stream().noneMatch(massQuote::isSetField)) {
             return null;
         }
@@ -217,14 +218,14 @@ final class RequestFields {
             number(massQuote, MAX_NET_LOTS, Long.MAX_VALUE));
     }
 
-    QuoteForm quotes(final Message massQuote) throws FieldNotFound {
-        final List<Group> entries = quoteSet(massQuote).getGroups(NoQuoteEntries.FIELD);
+    QuoteForm quotes(final Incoming massQuote) throws FieldNotFound {
+        final List<Fields> entries = quoteSet(massQuote).getGroups(NoQuoteEntries.FIELD);
         if (entries.isEmpty() || entries.size() > QuoteRequests.QUOTES_MAX) {
             throw RequestCode.OUT_OF_RANGE.error("NoQuoteEntries (295) must be 1 to " + QuoteRequests.QUOTES_MAX + ".");
         }
         choice(massQuote, QuoteType.FIELD, "1");
         final QuoteForm quotes = new QuoteForm();
-        for (final Group entry : entries) {
+        for (final Fields entry : entries) {
             final Instrument instrument = instrument(entry);
             choice(entry, OrdType.FIELD, "2");
             massQuote.getOptionalString(DefBidSize.FIELD).ifPresent(size -> setDefault(entry, BidPx.FIELD, BidSize.FIELD, size));
@@ -235,21 +236,21 @@ final class RequestFields {
         return quotes;
     }
 
-    private static void setDefault(final Group entry, final int priceTag, final int quantityTag, final String quantity) {
+    private static void setDefault(final Fields entry, final int priceTag, final int quantityTag, final String quantity) {
         if (entry.isSetField(priceTag) && !entry.isSetField(quantityTag)) {
             entry.setString(quantityTag, quantity);
         }
     }
 
-    static boolean cancelsAllQuotes(final Message quoteCancel) {
+    static boolean cancelsAllQuotes(final Incoming quoteCancel) {
         return "4".equals(choice(quoteCancel, QuoteCancelType.FIELD, "4", "1"));
     }
 
     /** The instruments of a QuoteCancel; empty for all. */
-    Set<Integer> quotedInstruments(final Message quoteCancel) throws FieldNotFound {
+    Set<Integer> quotedInstruments(final Incoming quoteCancel) throws FieldNotFound {
         final Set<Integer> instrumentIds = new HashSet<>();
         if (!cancelsAllQuotes(quoteCancel)) {
-            for (final Group entry : quoteCancel.getGroups(NoQuoteEntries.FIELD)) {
+            for (final Fields entry : quoteCancel.getGroups(NoQuoteEntries.FIELD)) {
                 instrumentIds.add(instrument(entry).instrumentId());
             }
             if (instrumentIds.isEmpty()) {
@@ -259,12 +260,12 @@ final class RequestFields {
         return instrumentIds;
     }
 
-    private static QuoteForm.Texts side(final Group entry, final int priceTag, final int quantityTag) {
+    private static QuoteForm.Texts side(final Fields entry, final int priceTag, final int quantityTag) {
         return new QuoteForm.Texts(entry.getOptionalString(priceTag).map(RequestFields::decimal),
             entry.getOptionalString(quantityTag).map(RequestFields::decimal));
     }
 
-    private static Group quoteSet(final Message massQuote) {
+    private static Fields quoteSet(final Incoming massQuote) {
         if (massQuote.getGroupCount(NoQuoteSets.FIELD) != 1) {
             throw RequestCode.OUT_OF_RANGE.error("NoQuoteSets (296) must be 1.");
         }
@@ -272,20 +273,30 @@ final class RequestFields {
     }
 
     /** A whole number; 0 if the field is missing. */
-    static long number(final FieldMap fields, final int tag, final long max) {
-        final String text = fields.getOptionalString(tag).orElse("0");
-        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) > max) {
+    static long number(final Fields fields, final int tag, final long max) {
+        final long number = wholeNumber(fields.getOptionalString(tag).orElse("0"));
+        if (number < 0 || number > max) {
             throw RequestCode.OUT_OF_RANGE.error("The field " + tag + " is not a whole number, or is too large.");
         }
-        return Long.parseLong(text);
+        return number;
     }
 
-    Instrument instrument(final FieldMap message) throws FieldNotFound {
+    /** The value of 1 to 18 digits; -1 for any other text. */
+    static long wholeNumber(final String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return -1;
+            }
+        }
+        return text.isEmpty() || text.length() > DIGITS_MAX ? -1 : Long.parseLong(text);
+    }
+
+    Instrument instrument(final Fields message) throws FieldNotFound {
         return catalogue.find(message.getString(Symbol.FIELD)).orElseThrow(
             () -> catalogue.unknown(TradingCode.UNKNOWN_SYMBOL, "There is no such market."));
     }
 
-    static Side side(final FieldMap message) throws FieldNotFound {
+    static Side side(final Fields message) throws FieldNotFound {
         return switch (message.getChar(quickfix.field.Side.FIELD)) {
             case quickfix.field.Side.BUY -> Side.BUY;
             case quickfix.field.Side.SELL -> Side.SELL;

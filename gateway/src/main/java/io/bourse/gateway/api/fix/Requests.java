@@ -17,10 +17,7 @@ import io.bourse.gateway.transport.request.TradingCode;
 import io.bourse.schema.MarginAction;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
-import quickfix.FieldMap;
 import quickfix.FieldNotFound;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.ClOrdID;
 import quickfix.field.ListExecInst;
 import quickfix.field.MassCancelRequestType;
@@ -40,11 +37,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
  * Sends the requests of a connection to the cluster, in order, and keeps them until they get their responses. A request that is
@@ -69,7 +67,7 @@ final class Requests {
      * @param badSides   of a MassQuote, which were rejected here and are cancelled
      */
     record Request(
-        long number, Message message, long orderId, RequestError refusal, long deadlineNs, List<RejectedSide> badSides) {
+        long number, Incoming message, long orderId, RequestError refusal, long deadlineNs, List<RejectedSide> badSides) {
     }
 
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -128,7 +126,7 @@ final class Requests {
      *
      * @param refusal what the session has found wrong with it; null for nothing
      */
-    void onMessage(final Message message, final RequestError refusal) {
+    void onMessage(final Incoming message, final RequestError refusal) {
         waiting.add(() -> attempt(message, () -> send(message, refusal)));
         sendWaiting();
     }
@@ -197,12 +195,12 @@ final class Requests {
     String quoteId(final int quoteSetId) {
         final Request oldest = unanswered.peek();
         return quoteSetId == 0 || oldest == null || oldest.refusal != null ||
-            !MsgType.MASS_QUOTE.equals(Responses.type(oldest.message)) || RequestFields.quoteSetId(oldest.message) != quoteSetId
+            !MsgType.MASS_QUOTE.equals(oldest.message.type()) || RequestFields.quoteSetId(oldest.message) != quoteSetId
             ? null : oldest.message.getOptionalString(QuoteID.FIELD).orElse(null);
     }
 
     /** The fields with which the request whose response is next enters or quotes an order; null if it does neither. */
-    FieldMap entryOf(final FixOrder order) {
+    Fields entryOf(final FixOrder order) {
         final Request oldest = unanswered.peek();
         if (quoteId(order.quoteSetId()) != null) {
             return oldest.message;
@@ -210,9 +208,12 @@ final class Requests {
         if (oldest == null || oldest.refusal != null || "DE".indexOf(RequestNumber.type(oldest.number)) < 0) {
             return null;
         }
-        return Stream.<FieldMap>concat(Stream.of(oldest.message), oldest.message.getGroups(NoOrders.FIELD).stream())
-            .filter(entry -> entry.getOptionalString(ClOrdID.FIELD).equals(Optional.of(order.clientOrderId)))
-            .findFirst().orElse(null);
+        return names(oldest.message, order.clientOrderId) ? oldest.message : oldest.message.getGroups(NoOrders.FIELD).stream()
+            .filter(entry -> names(entry, order.clientOrderId)).findFirst().orElse(null);
+    }
+
+    private static boolean names(final Fields request, final String clientOrderId) {
+        return clientOrderId.equals(request.getOptionalString(ClOrdID.FIELD).orElse(null));
     }
 
     /**
@@ -231,7 +232,7 @@ final class Requests {
         void run() throws FieldNotFound;
     }
 
-    private void attempt(final Message message, final Step step) {
+    private void attempt(final Incoming message, final Step step) {
         try {
             step.run();
         } catch (final RequestError refusal) {
@@ -243,20 +244,20 @@ final class Requests {
         }
     }
 
-    private void refuse(final Message message, final RequestError refusal) {
-        if (Queries.isQuery(message)) {
+    private void refuse(final Incoming message, final RequestError refusal) {
+        if (Queries.isQuery(message.type())) {
             session.refuse(message, FixSession.NO_REPORT, refusal, 0);
         } else {
             onSent(publisher.skip(remember(message, 0, refusal).number));
         }
     }
 
-    private Request remember(final Message message, final long orderId, final RequestError refusal) {
+    private Request remember(final Incoming message, final long orderId, final RequestError refusal) {
         return remember(message, orderId, refusal, List.of());
     }
 
     private Request remember(
-        final Message message, final long orderId, final RequestError refusal, final List<RejectedSide> badSides) {
+        final Incoming message, final long orderId, final RequestError refusal, final List<RejectedSide> badSides) {
         final long number = RequestNumber.part(session.number(message), laterPartCount);
         unanswered.add(new Request(number, message, orderId, refusal, deadlineNs, badSides));
         lastMsgSeqNum = RequestNumber.msgSeqNum(number);
@@ -271,34 +272,34 @@ final class Requests {
     }
 
     /** Whether it has been executed through another gateway. That can also happen while its order is looked up. */
-    private boolean hasResponse(final Message message) {
-        return !Queries.isQuery(message) && session.number(message) <= respondedNumber;
+    private boolean hasResponse(final Incoming message) {
+        return !Queries.isQuery(message.type()) && session.number(message) <= respondedNumber;
     }
 
-    private void send(final Message message, final RequestError refusal) throws FieldNotFound {
+    private void send(final Incoming message, final RequestError refusal) throws FieldNotFound {
         if (hasResponse(message)) {
             return;
         }
-        final boolean mayRepeat = "Y".equals(message.getHeader().getOptionalString(PossResend.FIELD).orElse(""));
+        final boolean mayRepeat = "Y".equals(message.header().getOptionalString(PossResend.FIELD).orElse(""));
         if (refusal != null) {
             throw refusal;
         }
         StandardFields.check(message);
         deadlineNs = Deadlines.of(message, session.requestTimeoutMs());
-        if (MsgType.ORDER_STATUS_REQUEST.equals(Responses.type(message))) {
+        if (MsgType.ORDER_STATUS_REQUEST.equals(message.type())) {
             show(message);
-        } else if (Queries.TYPES.contains(Responses.type(message))) {
+        } else if (Queries.TYPES.contains(message.type())) {
             queries.respond(message);
-        } else if (MsgType.LIST_STATUS_REQUEST.equals(Responses.type(message))) {
+        } else if (MsgType.LIST_STATUS_REQUEST.equals(message.type())) {
             final String listId = RequestFields.listId(message);
             respondSlowly(message, () -> orders.findList(listId), list -> Responses.status(list, false));
-        } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(Responses.type(message))) {
+        } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(message.type())) {
             enterOnce(message);
         } else if (mayRepeat && Set.of(MsgType.NEW_ORDER_LIST, FuturesMessages.MARGIN_CHANGE_REQUEST)
-            .contains(Responses.type(message))) {
+            .contains(message.type())) {
             throw Responses.MAYBE_ENTERED;
         } else {
-            switch (Responses.type(message)) {
+            switch (message.type()) {
                 case MsgType.NEW_ORDER_SINGLE -> enter(message);
                 case MsgType.ORDER_CANCEL_REQUEST -> cancel(message);
                 case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(message);
@@ -312,14 +313,14 @@ final class Requests {
         }
     }
 
-    private void enter(final Message message) throws FieldNotFound {
+    private void enter(final Incoming message) throws FieldNotFound {
         final OrderForm form = fields.order(message);
         orders.onEnter(form.order().clientOrderId());
         onSent(publisher.newOrder(remember(message, 0, null), form.instrument().instrumentId(), form.side(), form.order()));
     }
 
     /** Enters an order with PossResend, unless an order with its ClOrdID exists or has existed. */
-    private void enterOnce(final Message message) throws FieldNotFound {
+    private void enterOnce(final Incoming message) throws FieldNotFound {
         final String clientOrderId = fields.order(message).order().clientOrderId();
         final FixOrder reported = orders.reported(0, clientOrderId);
         final CompletableFuture<FixOrder> lookup =
@@ -335,7 +336,7 @@ final class Requests {
         }), Step::run);
     }
 
-    private void enterList(final Message message) throws FieldNotFound {
+    private void enterList(final Incoming message) throws FieldNotFound {
         if (message.isSetField(ListExecInst.FIELD)) {
             final NewOrderList list = fields.list(message);
             list.orders().forEach(listed -> orders.onEnter(listed.order().clientOrderId()));
@@ -345,7 +346,7 @@ final class Requests {
         }
     }
 
-    private void cancelList(final Message message) throws FieldNotFound {
+    private void cancelList(final Incoming message) throws FieldNotFound {
         final String listId = RequestFields.listId(message);
         final FixList entered = orders.enteredList(listId);
         final boolean isOpen = entered != null && !entered.hasEnded();
@@ -354,20 +355,18 @@ final class Requests {
     }
 
     /** Sends independent orders as one request each. Those that were executed through another connection are left out. */
-    private void enterEach(final Message message, final List<Group> entries) {
+    private void enterEach(final Incoming message, final List<Fields> entries) {
         laterPartCount = entries.size();
-        for (final Group entry : entries) {
+        for (final Fields entry : entries) {
             laterPartCount--;
             if (!session.isEnding() && RequestNumber.part(session.number(message), laterPartCount) > respondedNumber) {
-                final Message order = new Message();
-                order.getHeader().setFields(message.getHeader());
-                order.setFields(entry);
+                final Incoming order = message.part(entry);
                 attempt(order, () -> enter(order));
             }
         }
     }
 
-    private void quote(final Message message) throws FieldNotFound {
+    private void quote(final Incoming message) throws FieldNotFound {
         References.check(message);
         final int quoteSetId = RequestFields.quoteSetId(message);
         final Protections.Limits protection = RequestFields.protection(message);
@@ -380,7 +379,7 @@ final class Requests {
     }
 
     /** Cancels the quotes of this session, with as few requests as can hold them. */
-    private void cancelQuotes(final Message message) throws FieldNotFound {
+    private void cancelQuotes(final Incoming message) throws FieldNotFound {
         final Set<Integer> wanted = fields.quotedInstruments(message);
         search(message, orders.findQuotes(session.sessionId(), wanted.size() == 1 ? wanted.iterator().next() : 0), open -> {
             final List<List<OpenOrder>> parts = open.stream()
@@ -402,33 +401,34 @@ final class Requests {
         });
     }
 
-    private void cancel(final Message message) throws FieldNotFound {
+    private void cancel(final Incoming message) throws FieldNotFound {
         final String clientOrderId = message.getString(OrigClOrdID.FIELD);
-        final long orderId = orderId(message, clientOrderId);
-        final FixOrder reported = orders.reported(orderId, clientOrderId);
-        final Search<FixOrder> cancel = order -> {
+        search(message, findToChange(message, clientOrderId, _ -> true), order -> {
             OrderTerms.checkCancel(message, fields.instrument(message), order);
             onSent(publisher.cancelOrder(remember(message, order.orderId, null), order.orderId));
-        };
-        if (reported != null && !reported.hasEnded() && (orderId != 0 || isUnambiguous(clientOrderId))) {
-            cancel.onFound(reported);
-        } else {
-            search(message, findOpen(orderId, clientOrderId), cancel);
-        }
+        });
+    }
+
+    /** Later messages would wait for the engine's response, so it is not asked for a ClOrdID that the reports explain. */
+    private CompletableFuture<FixOrder> findToChange(
+        final Incoming message, final String clientOrderId, final Predicate<FixOrder> fits) {
+        final long orderId = orderId(message, clientOrderId);
+        final FixOrder reported = orderId == 0 ? orders.reported(0, clientOrderId) : null;
+        return reported != null && !reported.hasEnded() && fits.test(reported) && isUnambiguous(clientOrderId)
+            ? CompletableFuture.completedFuture(reported) : findOpen(orderId, clientOrderId);
     }
 
     /** Whether no newer order can have this ClOrdID than the one that was last reported with it. */
     private boolean isUnambiguous(final String clientOrderId) {
-        return session.hasReportedUpToLogon() && unanswered.stream().noneMatch(each -> each.message.isSetField(ListExecInst.FIELD)
-            || clientOrderId.equals(each.message.getOptionalString(ClOrdID.FIELD).orElse(null)));
+        return session.hasReportedUpToLogon() &&
+            unanswered.stream().noneMatch(it -> it.message.isSetField(ListExecInst.FIELD) || names(it.message, clientOrderId));
     }
 
     /** Replaces an order, which keeps its id. It also keeps its place in the queue if only its quantity is reduced. */
-    private void replace(final Message message) throws FieldNotFound {
+    private void replace(final Incoming message) throws FieldNotFound {
         final String clientOrderId = message.getString(OrigClOrdID.FIELD);
-        final long orderId = orderId(message, clientOrderId);
         OrderForm.checkClientOrderId(message.getString(ClOrdID.FIELD));
-        search(message, findOpen(orderId, clientOrderId), order -> {
+        search(message, findToChange(message, clientOrderId, it -> it.clientOrderId.equals(clientOrderId)), order -> {
             OrderTerms.checkReplace(message, fields.instrument(message), order);
             final long priceTicks = order.instrument.parsePrice(RequestFields.decimal(message, Price.FIELD));
             final long orderLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
@@ -441,7 +441,7 @@ final class Requests {
         });
     }
 
-    private void cancelAll(final Message message) throws FieldNotFound {
+    private void cancelAll(final Incoming message) throws FieldNotFound {
         final char type = message.getChar(MassCancelRequestType.FIELD);
         if (type != MassCancelRequestType.CANCEL_ALL_ORDERS && type != MassCancelRequestType.CANCEL_ORDERS_FOR_A_SECURITY) {
             throw TradingCode.INVALID_SETTING.error("MassCancelRequestType (530) must be 1 or 7.");
@@ -452,7 +452,7 @@ final class Requests {
         onSent(publisher.massCancel(remember(message, 0, null), instrumentId, side));
     }
 
-    private void show(final Message message) throws FieldNotFound {
+    private void show(final Incoming message) throws FieldNotFound {
         final String clientOrderId = message.getString(ClOrdID.FIELD);
         final long orderId = orderId(message, clientOrderId);
         search(message, findOpen(orderId, clientOrderId).thenApply(Optional::ofNullable), open -> {
@@ -465,15 +465,15 @@ final class Requests {
         });
     }
 
-    private static Message status(final Message request, final FixOrder order) {
-        final Message status = Responses.status(order, FixSession.NO_REPORT);
+    private static Outgoing status(final Incoming request, final FixOrder order) {
+        final Outgoing status = Responses.status(order, FixSession.NO_REPORT);
         Responses.copy(request, status, OrdStatusReqID.FIELD);
         return order.references == References.NONE ? References.echo(request, status) : status;
     }
 
     /** Responds to a query that needs PostgreSQL, without holding up later messages. */
     private <T> void respondSlowly(
-        final Message query, final Supplier<CompletableFuture<T>> lookup, final Function<T, Message> response) {
+        final Incoming query, final Supplier<CompletableFuture<T>> lookup, final Function<T, Outgoing> response) {
         slowResponses.add(() -> lookup.get().handle((found, failure) -> found != null ? response.apply(found)
             : Responses.refusal(query, FixSession.NO_REPORT, notFound(failure))), session::send, 0);
     }
@@ -495,31 +495,40 @@ final class Requests {
         return orders.findOpen(orderId, clientOrderId);
     }
 
-    private <T> void search(final Message message, final CompletableFuture<T> lookup, final Search<T> search) {
+    private <T> void search(final Incoming message, final CompletableFuture<T> lookup, final Search<T> search) {
+        if (lookup.state() == Future.State.SUCCESS) {
+            onSearched(message, lookup.resultNow(), null, search);
+            return;
+        }
         isSearching = true;
         session.whenComplete(lookup, (found, failure) -> {
             isSearching = false;
-            attempt(message, () -> {
-                if (hasResponse(message)) {
-                    return;
-                }
-                if (failure != null || found == null) {
-                    throw notFound(failure);
-                }
-                search.onFound(found);
-            });
+            onSearched(message, found, failure, search);
             sendWaiting();
             session.readOn();
         });
     }
 
-    /** Order id by OrderID, or by the ClOrdID of a replacement; 0 if only the engine can find the order. */
-    long orderId(final Message message, final String clientOrderId) {
-        final String orderId = message.getOptionalString(OrderID.FIELD).orElse("");
-        return orderId.matches("[1-9][0-9]{0,17}") ? Long.parseLong(orderId) : orders.replaced(clientOrderId);
+    private <T> void onSearched(final Incoming message, final T found, final Throwable failure, final Search<T> search) {
+        attempt(message, () -> {
+            if (hasResponse(message)) {
+                return;
+            }
+            if (failure != null || found == null) {
+                throw notFound(failure);
+            }
+            search.onFound(found);
+        });
     }
 
-    private void changeMargin(final Message message) throws FieldNotFound {
+    /** Order id by OrderID, or by the ClOrdID of a replacement; 0 if only the engine can find the order. */
+    long orderId(final Incoming message, final String clientOrderId) {
+        final String text = message.getOptionalString(OrderID.FIELD).orElse("0");
+        final long orderId = text.startsWith("0") ? 0 : RequestFields.wholeNumber(text);
+        return orderId > 0 ? orderId : orders.replaced(clientOrderId);
+    }
+
+    private void changeMargin(final Incoming message) throws FieldNotFound {
         final MarginChange change = FuturesMessages.change(message, fields.instrument(message));
         if (change.action() == MarginAction.TRANSFER) {
             publisher.countTransfer(change.value());

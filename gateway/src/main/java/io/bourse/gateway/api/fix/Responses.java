@@ -4,9 +4,6 @@ import io.bourse.client.Asset;
 import io.bourse.gateway.transport.request.AccessCode;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.TradingCode;
-import quickfix.FieldMap;
-import quickfix.Group;
-import quickfix.Message;
 import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.BusinessRejectRefID;
@@ -28,7 +25,6 @@ import quickfix.field.ListStatusType;
 import quickfix.field.MassCancelRejectReason;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MassCancelResponse;
-import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.NoRpts;
@@ -81,36 +77,20 @@ final class Responses {
     private Responses() {
     }
 
-    /** MsgType. */
-    static String type(final Message message) {
-        return message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow();
-    }
-
-    static Message of(final String type) {
-        final Message message = new Message();
-        message.getHeader().setString(MsgType.FIELD, type);
-        return message;
-    }
-
-    /** An entry of a repeating group, which may have these fields in this order. */
-    static Group entry(final int countTag, final int... tags) {
-        return new Group(countTag, tags[0], tags);
-    }
-
     static LocalDateTime time(final long timeNs) {
         return LocalDateTime.ofInstant(Instant.EPOCH.plusNanos(timeNs), ZoneOffset.UTC);
     }
 
-    static void setFee(final FieldMap fields, final Asset asset, final long fee) {
+    static void setFee(final Fields fields, final Asset asset, final long fee) {
         fields.setString(Commission.FIELD, asset.amountText(fee));
         fields.setChar(CommType.FIELD, CommType.ABSOLUTE);
         fields.setString(CommCurrency.FIELD, asset.symbol());
     }
 
     /** An ExecutionReport about an order at the time when this quantity remained. */
-    static Message report(
+    static Outgoing report(
         final FixOrder order, final String execId, final char execType, final char status, final long remainingLots) {
-        final Message report = of(MsgType.EXECUTION_REPORT);
+        final Outgoing report = new Outgoing(MsgType.EXECUTION_REPORT);
         report.setString(OrderID.FIELD, Long.toString(order.orderId));
         if (!order.clientOrderId.isEmpty()) {
             report.setString(ClOrdID.FIELD, order.clientOrderId);
@@ -147,13 +127,13 @@ final class Responses {
     }
 
     /** An ExecutionReport with the present state of an order. */
-    static Message status(final FixOrder order, final String execId) {
+    static Outgoing status(final FixOrder order, final String execId) {
         return report(order, execId, ExecType.ORDER_STATUS, order.status(), order.state.remainingLots());
     }
 
     /** The reject of a request. */
-    static Message refusal(final Message request, final String execId, final RequestError reason) {
-        final String type = type(request);
+    static Outgoing refusal(final Incoming request, final String execId, final RequestError reason) {
+        final String type = request.type();
         if (reason == LATE) {
             return late(request);
         }
@@ -163,13 +143,13 @@ final class Responses {
         // An ExecutionReport would say that the order was rejected.
         final boolean mayHaveBeenAccepted = reason == MAYBE_ENTERED || reason.code() == TradingCode.ORDER_ARCHIVED;
         if (mayHaveBeenAccepted || FuturesMessages.MARGIN_CHANGE_REQUEST.equals(type)) {
-            return refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(), type,
+            return refusal(request.msgSeqNumText(), type,
                 request.getOptionalString(ClOrdID.FIELD).orElse(""), reason);
         }
         if (request.getGroupCount(NoOrders.FIELD) > 0) {
             return listReject(request, reason);
         }
-        final Message response = switch (type) {
+        final Outgoing response = switch (type) {
             case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> cancelReject(request, type, reason);
             case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancelReject(request, reason);
             case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL ->
@@ -183,8 +163,8 @@ final class Responses {
     }
 
     /** The reject of a cancel or replace of an order, in its present state. */
-    static Message refusal(final Message request, final RequestError reason, final FixOrder order) {
-        final Message response = refusal(request, "", reason);
+    static Outgoing refusal(final Incoming request, final RequestError reason, final FixOrder order) {
+        final Outgoing response = refusal(request, "", reason);
         response.setString(OrderID.FIELD, Long.toString(order.orderId));
         response.setChar(OrdStatus.FIELD, order.status());
         order.references.with(request).addTo(response);
@@ -194,10 +174,10 @@ final class Responses {
         return response;
     }
 
-    private static Message late(final Message request) {
-        final Message response = of(MsgType.REJECT);
-        response.setString(RefSeqNum.FIELD, request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow());
-        response.setString(RefMsgType.FIELD, type(request));
+    private static Outgoing late(final Incoming request) {
+        final Outgoing response = new Outgoing(MsgType.REJECT);
+        response.setString(RefSeqNum.FIELD, request.msgSeqNumText());
+        response.setString(RefMsgType.FIELD, request.type());
         response.setInt(RefTagID.FIELD, SendingTime.FIELD);
         response.setInt(SessionRejectReason.FIELD, SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM);
         response.setString(Text.FIELD, LATE.getMessage());
@@ -208,8 +188,8 @@ final class Responses {
      * The reject of a request of an earlier connection, of which only the number and the ClOrdID are known. It has no RefSeqNum
      * if the client has restarted its sequence numbers since, because that would name another message.
      */
-    static Message refusal(final long number, final int numbering, final String clientOrderId, final RequestError reason) {
-        final Message response = refusal(
+    static Outgoing refusal(final long number, final int numbering, final String clientOrderId, final RequestError reason) {
+        final Outgoing response = refusal(
             Integer.toString(RequestNumber.msgSeqNum(number)), RequestNumber.msgType(number), clientOrderId, reason);
         if (RequestNumber.numbering(number) != numbering) {
             response.removeField(RefSeqNum.FIELD);
@@ -218,8 +198,8 @@ final class Responses {
     }
 
     /** A BusinessMessageReject. {@code clientOrderId} is the id of the request; empty for none. */
-    static Message refusal(final String msgSeqNum, final String type, final String clientOrderId, final RequestError reason) {
-        final Message response = of(MsgType.BUSINESS_MESSAGE_REJECT);
+    static Outgoing refusal(final String msgSeqNum, final String type, final String clientOrderId, final RequestError reason) {
+        final Outgoing response = new Outgoing(MsgType.BUSINESS_MESSAGE_REJECT);
         response.setString(RefSeqNum.FIELD, msgSeqNum);
         response.setString(RefMsgType.FIELD, type);
         if (!clientOrderId.isEmpty()) {
@@ -231,8 +211,8 @@ final class Responses {
     }
 
     /** An OrderMassCancelReport of success. */
-    static Message massCancelled(final Message request, final int count) {
-        final Message response = of(MsgType.ORDER_MASS_CANCEL_REPORT);
+    static Outgoing massCancelled(final Incoming request, final int count) {
+        final Outgoing response = new Outgoing(MsgType.ORDER_MASS_CANCEL_REPORT);
         copy(request, response, ClOrdID.FIELD);
         response.setString(OrderID.FIELD, NO_ORDER);
         copy(request, response, MassCancelRequestType.FIELD);
@@ -242,58 +222,57 @@ final class Responses {
     }
 
     /** A ListStatus. {@code isAck}: it responds to the NewOrderList. */
-    static Message status(final FixList list, final boolean isAck) {
-        final Message response = listStatus(list.listId(), list.orders().size(),
+    static Outgoing status(final FixList list, final boolean isAck) {
+        final Outgoing response = listStatus(list.listId(), list.orders().size(),
             isAck ? ListStatusType.ACK : list.hasEnded() ? ListStatusType.ALL_DONE : ListStatusType.RESPONSE,
             list.hasEnded() ? ListOrderStatus.ALL_DONE : ListOrderStatus.EXECUTING);
         for (final FixOrder order : list.orders()) {
-            final Group entry = listEntry(order.clientOrderId.isEmpty() ? NO_ORDER : order.clientOrderId, order.status());
+            final Fields entry =
+                addOrder(response, order.clientOrderId.isEmpty() ? NO_ORDER : order.clientOrderId, order.status());
             entry.setString(CumQty.FIELD, order.instrument.quantityText(order.state.executedLots()));
             entry.setString(order.hasEnded() ? CxlQty.FIELD : LeavesQty.FIELD,
                 order.instrument.quantityText(order.state.remainingLots()));
             entry.setString(AvgPx.FIELD, order.averagePrice());
-            response.addGroup(entry);
         }
         return response;
     }
 
     /** A MassQuoteAcknowledgement. */
-    static Message quoteResponse(final Message request, final int status) {
-        final Message response = of(MsgType.MASS_QUOTE_ACK);
+    static Outgoing quoteResponse(final Incoming request, final int status) {
+        final Outgoing response = new Outgoing(MsgType.MASS_QUOTE_ACK);
         copy(request, response, QuoteID.FIELD);
         response.setInt(QuoteStatus.FIELD, status);
         return References.echo(request, response);
     }
 
-    static Message quotesCancelled(final Message request) {
+    static Outgoing quotesCancelled(final Incoming request) {
         return quoteResponse(request, RequestFields.cancelsAllQuotes(request) ? CANCELED_ALL : CANCELED_FOR_SYMBOL);
     }
 
     /** An ExecutionReport about a rejected side of a quote. {@code quoteId} is null if it is not known. */
-    static Message quoteRejected(
+    static Outgoing quoteRejected(
         final String symbol, final boolean isBuy, final String quoteId, final String execId, final RequestError reason) {
-        final Message order = of(MsgType.NEW_ORDER_SINGLE);
-        order.setString(Symbol.FIELD, symbol);
-        order.setChar(Side.FIELD, isBuy ? Side.BUY : Side.SELL);
-        final Message report = refusal(order, execId, reason);
+        final Outgoing report = rejected(execId, ExecType.REJECTED, reason);
+        report.setString(Symbol.FIELD, symbol);
+        report.setChar(Side.FIELD, isBuy ? Side.BUY : Side.SELL);
+        report.setString(Text.FIELD, text(reason));
         if (quoteId != null) {
             report.setString(SecondaryClOrdID.FIELD, quoteId);
         }
         return report;
     }
 
-    private static Message listReject(final Message request, final RequestError reason) {
-        final List<Group> orders = request.getGroups(NoOrders.FIELD);
-        final Message response = listStatus(
+    private static Outgoing listReject(final Incoming request, final RequestError reason) {
+        final List<Fields> orders = request.getGroups(NoOrders.FIELD);
+        final Outgoing response = listStatus(
             request.getOptionalString(ListID.FIELD).orElseThrow(), orders.size(), ListStatusType.ACK, ListOrderStatus.REJECT);
         response.setString(ListStatusText.FIELD, text(reason));
-        orders.forEach(order ->
-            response.addGroup(listEntry(order.getOptionalString(ClOrdID.FIELD).orElse(NO_ORDER), OrdStatus.REJECTED)));
+        orders.forEach(order -> addOrder(response, order.getOptionalString(ClOrdID.FIELD).orElse(NO_ORDER), OrdStatus.REJECTED));
         return response;
     }
 
-    private static Message listStatus(final String listId, final int orderCount, final int type, final int status) {
-        final Message response = of(MsgType.LIST_STATUS);
+    private static Outgoing listStatus(final String listId, final int orderCount, final int type, final int status) {
+        final Outgoing response = new Outgoing(MsgType.LIST_STATUS);
         response.setString(ListID.FIELD, listId);
         response.setInt(ListStatusType.FIELD, type);
         response.setInt(ListOrderStatus.FIELD, status);
@@ -303,10 +282,10 @@ final class Responses {
         return response;
     }
 
-    /** An order of a ListStatus whose quantities are 0. */
-    private static Group listEntry(final String clientOrderId, final char status) {
+    /** Adds an order whose quantities are 0 to a ListStatus. */
+    private static Fields addOrder(final Outgoing listStatus, final String clientOrderId, final char status) {
         final int[] tags = {ClOrdID.FIELD, CumQty.FIELD, OrdStatus.FIELD, LeavesQty.FIELD, CxlQty.FIELD, AvgPx.FIELD};
-        final Group entry = entry(NoOrders.FIELD, tags);
+        final Fields entry = listStatus.addEntry(NoOrders.FIELD, tags);
         for (final int tag : tags) {
             entry.setInt(tag, 0);
         }
@@ -316,35 +295,40 @@ final class Responses {
     }
 
     /** The reject of a request that names a list but no orders. A ListStatus must have orders. */
-    private static Message businessReject(final Message request, final RequestError reason) {
-        final Message response = of(MsgType.BUSINESS_MESSAGE_REJECT);
-        response.setString(RefMsgType.FIELD, type(request));
+    private static Outgoing businessReject(final Incoming request, final RequestError reason) {
+        final Outgoing response = new Outgoing(MsgType.BUSINESS_MESSAGE_REJECT);
+        response.setString(RefMsgType.FIELD, request.type());
         response.setString(BusinessRejectRefID.FIELD, request.getOptionalString(ListID.FIELD).orElseThrow());
         response.setInt(BusinessRejectReason.FIELD,
             reason.code() == TradingCode.UNKNOWN_ORDER ? BusinessRejectReason.UNKNOWN_ID : BusinessRejectReason.OTHER);
         return response;
     }
 
-    private static Message rejected(final Message request, final String execId, final RequestError reason) {
-        final Message response = of(MsgType.EXECUTION_REPORT);
-        final boolean isStatus = MsgType.ORDER_STATUS_REQUEST.equals(type(request));
-        response.setString(OrderID.FIELD, NO_ORDER);
-        response.setString(ExecID.FIELD, execId);
-        response.setChar(ExecType.FIELD, isStatus ? ExecType.ORDER_STATUS : ExecType.REJECTED);
-        response.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
-        response.setInt(OrdRejReason.FIELD, reason.code().wireCodes().fixReason().value());
+    private static Outgoing rejected(final Incoming request, final String execId, final RequestError reason) {
+        final boolean isStatus = MsgType.ORDER_STATUS_REQUEST.equals(request.type());
+        final Outgoing response = rejected(execId, isStatus ? ExecType.ORDER_STATUS : ExecType.REJECTED, reason);
         copy(request, response, Symbol.FIELD);
         copy(request, response, Side.FIELD);
         copy(request, response, OrderQty.FIELD);
         copy(request, response, OrdStatusReqID.FIELD);
+        return response;
+    }
+
+    private static Outgoing rejected(final String execId, final char execType, final RequestError reason) {
+        final Outgoing response = new Outgoing(MsgType.EXECUTION_REPORT);
+        response.setString(OrderID.FIELD, NO_ORDER);
+        response.setString(ExecID.FIELD, execId);
+        response.setChar(ExecType.FIELD, execType);
+        response.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
+        response.setInt(OrdRejReason.FIELD, reason.code().wireCodes().fixReason().value());
         response.setInt(LeavesQty.FIELD, 0);
         response.setInt(CumQty.FIELD, 0);
         response.setInt(AvgPx.FIELD, 0);
         return response;
     }
 
-    private static Message cancelReject(final Message request, final String type, final RequestError reason) {
-        final Message response = of(MsgType.ORDER_CANCEL_REJECT);
+    private static Outgoing cancelReject(final Incoming request, final String type, final RequestError reason) {
+        final Outgoing response = new Outgoing(MsgType.ORDER_CANCEL_REJECT);
         response.setString(OrderID.FIELD, request.getOptionalString(OrderID.FIELD).orElse(NO_ORDER));
         copy(request, response, OrigClOrdID.FIELD);
         // FIX prescribes this status for an unknown order.
@@ -356,8 +340,8 @@ final class Responses {
         return response;
     }
 
-    private static Message massCancelReject(final Message request, final RequestError reason) {
-        final Message response = of(MsgType.ORDER_MASS_CANCEL_REPORT);
+    private static Outgoing massCancelReject(final Incoming request, final RequestError reason) {
+        final Outgoing response = new Outgoing(MsgType.ORDER_MASS_CANCEL_REPORT);
         response.setString(OrderID.FIELD, NO_ORDER);
         copy(request, response, MassCancelRequestType.FIELD);
         response.setChar(MassCancelResponse.FIELD, MassCancelResponse.CANCEL_REQUEST_REJECTED_SEE_MASSCANCELREJECTREASON);
@@ -366,7 +350,7 @@ final class Responses {
         return response;
     }
 
-    static void copy(final Message from, final Message to, final int tag) {
+    static void copy(final Incoming from, final Outgoing to, final int tag) {
         from.getOptionalString(tag).ifPresent(value -> to.setString(tag, value));
     }
 

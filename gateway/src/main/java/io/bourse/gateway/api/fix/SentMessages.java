@@ -5,19 +5,27 @@ import quickfix.MessageUtils;
 import quickfix.field.MsgType;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.NavigableMap;
+import java.util.Deque;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** The newest messages of a connection, for its ResendRequests. All others are covered by gap fills. */
 final class SentMessages extends MemoryStore {
     static final int COUNT_MAX = 1_000;
 
+    private static final String TYPE_BEGIN = Fields.SEPARATOR + "35=";
     private static final Set<String> MARKET_DATA =
         Set.of(MsgType.MARKET_DATA_SNAPSHOT_FULL_REFRESH, MsgType.MARKET_DATA_INCREMENTAL_REFRESH);
 
-    private final NavigableMap<Integer, String> messages = new TreeMap<>();
+    /** It is used again, because the garbage collector would have to copy a new one for as long as it is kept. */
+    private static final class Sent {
+        private final StringBuilder text = new StringBuilder();
+        private int msgSeqNum;
+    }
+
+    /** In the order of their numbers, which go back only through {@link #reset}. */
+    private final Deque<Sent> messages = new ArrayDeque<>();
     private int lastDropped;
 
     SentMessages() throws IOException {
@@ -30,14 +38,22 @@ final class SentMessages extends MemoryStore {
 
     @Override
     public boolean set(final int msgSeqNum, final String message) {
-        final String type = MessageUtils.getStringField(message, MsgType.FIELD);
+        final int typeIndex = message.indexOf(TYPE_BEGIN) + TYPE_BEGIN.length();
+        final String type = message.substring(typeIndex, message.indexOf(Fields.SEPARATOR, typeIndex));
         if (!MessageUtils.isAdminMessage(type) && !MARKET_DATA.contains(type)) {
-            messages.put(msgSeqNum, message);
-        }
-        if (messages.size() > COUNT_MAX) {
-            lastDropped = messages.pollFirstEntry().getKey();
+            final Sent sent = messages.size() < COUNT_MAX ? new Sent() : dropOldest();
+            sent.msgSeqNum = msgSeqNum;
+            sent.text.append(message);
+            messages.add(sent);
         }
         return true;
+    }
+
+    private Sent dropOldest() {
+        final Sent oldest = messages.remove();
+        lastDropped = oldest.msgSeqNum;
+        oldest.text.setLength(0);
+        return oldest;
     }
 
     @Override
@@ -52,8 +68,7 @@ final class SentMessages extends MemoryStore {
 
     @Override
     public void get(final int first, final int last, final Collection<String> found) {
-        if (first <= last) {
-            found.addAll(messages.subMap(first, true, last, true).values());
-        }
+        messages.stream().filter(sent -> sent.msgSeqNum >= first && sent.msgSeqNum <= last)
+            .forEach(sent -> found.add(sent.text.toString()));
     }
 }

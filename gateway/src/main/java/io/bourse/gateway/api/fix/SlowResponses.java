@@ -1,7 +1,5 @@
 package io.bourse.gateway.api.fix;
 
-import quickfix.Message;
-
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +14,7 @@ final class SlowResponses {
     /** At this number of waiting responses no more requests are read. */
     private static final int WAITING_MAX = 1_000;
 
-    private record Response(Supplier<CompletableFuture<Message>> lookup, Consumer<Message> sender, long report) {
+    private record Response(Supplier<CompletableFuture<Outgoing>> lookup, Consumer<Outgoing> sender, long report) {
     }
 
     private final Deque<Response> waiting = new ArrayDeque<>();
@@ -32,7 +30,7 @@ final class SlowResponses {
      * @param lookup nothing is sent if its result is null or a failure
      * @param report that the response stands for; 0 for none
      */
-    void add(final Supplier<CompletableFuture<Message>> lookup, final Consumer<Message> sender, final long report) {
+    void add(final Supplier<CompletableFuture<Outgoing>> lookup, final Consumer<Outgoing> sender, final long report) {
         waiting.add(new Response(lookup, sender, report));
         if (waiting.size() == 1) {
             lookUp();

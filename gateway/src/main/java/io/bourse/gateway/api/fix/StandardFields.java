@@ -2,8 +2,6 @@ package io.bourse.gateway.api.fix;
 
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestError;
-import quickfix.FieldMap;
-import quickfix.Message;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 
@@ -56,19 +54,19 @@ record StandardFields(Set<Integer> honoured, Set<Integer> descriptive) {
         Map.entry(MsgType.COLLATERAL_INQUIRY, ANY.honouring(909)));
 
     /** Throws a {@link RequestError} if a request has another field. The orders of a list are left to {@link #checkOrder}. */
-    static void check(final Message request) {
-        BY_TYPE.get(Responses.type(request)).checkAll(request);
+    static void check(final Incoming request) {
+        BY_TYPE.get(request.type()).checkAll(request);
     }
 
     /** The same for one new order, because a batch rejects its orders one by one. */
-    static void checkOrder(final FieldMap order) {
+    static void checkOrder(final Fields order) {
         BY_TYPE.get(MsgType.NEW_ORDER_LIST).checkAll(order);
     }
 
-    private void checkAll(final FieldMap fields) {
-        fields.iterator().forEachRemaining(field -> {
-            if (!allows(field.getTag())) {
-                throw RequestCode.UNEXPECTED_FIELD.error("The field " + field.getTag() + " is not supported.");
+    private void checkAll(final Fields fields) {
+        fields.forEachTag(tag -> {
+            if (!allows(tag)) {
+                throw RequestCode.UNEXPECTED_FIELD.error("The field " + tag + " is not supported.");
             }
         });
         for (final int tag : fields.groupKeys()) {

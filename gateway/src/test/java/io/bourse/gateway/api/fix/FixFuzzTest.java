@@ -18,6 +18,7 @@ import quickfix.FieldNotFound;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.ValidationSettings;
+import quickfix.field.MsgSeqNum;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,9 @@ public final class FixFuzzTest {
             if (text.contains("\u000135=A\u0001")) {
                 Logon.of(text);
             }
-            final Message message = new Message(text, dictionary, new ValidationSettings(), false);
+            final Message parsed = new Message(text, dictionary, new ValidationSettings(), false);
+            parsed.getHeader().setInt(MsgSeqNum.FIELD, 1);
+            final Incoming message = new Incoming(parsed);
             if (text.contains("\u000135=i\u0001")) {
                 RequestFields.protection(message);
             }

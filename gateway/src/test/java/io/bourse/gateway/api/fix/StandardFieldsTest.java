@@ -7,8 +7,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import quickfix.DataDictionary;
 import quickfix.FieldMap;
+import quickfix.FieldNotFound;
 import quickfix.Group;
 import quickfix.Message;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 
@@ -34,12 +36,12 @@ class StandardFieldsTest {
 
     static Stream<String> requestTypes() {
         return Pattern.compile("msgtype=\"(\\w+)\"").matcher(new String(Dictionary.xml(), StandardCharsets.UTF_8)).results()
-            .map(match -> match.group(1)).filter(type -> RequestNumber.isNumbered(type) || Queries.isQuery(Responses.of(type)));
+            .map(match -> match.group(1)).filter(type -> RequestNumber.isNumbered(type) || Queries.isQuery(type));
     }
 
     @ParameterizedTest
     @MethodSource("requestTypes")
-    void shouldRejectEveryFieldThatTheManualDoesNotList(final String type) throws IOException {
+    void shouldRejectEveryFieldThatTheManualDoesNotList(final String type) throws IOException, FieldNotFound {
         final String rows = "Every request|.*[( ]" + type + "[,)].*";
         final Set<Integer> honoured = listed(rows, HONOURED);
         final Set<Integer> withoutEffect = listed(rows, WITHOUT_EFFECT);
@@ -73,15 +75,18 @@ class StandardFieldsTest {
             .flatMap(tag -> paths(group, type, Stream.concat(path.stream(), Stream.of(tag)).toList())));
     }
 
-    private static boolean isAccepted(final String type, final List<Integer> path) {
-        final Message request = Responses.of(type);
-        FieldMap fields = request;
+    private static boolean isAccepted(final String type, final List<Integer> path) throws FieldNotFound {
+        final Message message = new Message();
+        message.getHeader().setString(MsgType.FIELD, type);
+        message.getHeader().setInt(MsgSeqNum.FIELD, 1);
+        FieldMap fields = message;
         for (int i = 1; i < path.size(); i++) {
             final Group entry = new Group(path.get(i - 1), path.get(i));
             fields.addGroupRef(entry);
             fields = entry;
         }
         fields.setInt(path.getLast(), 1);
+        final Incoming request = new Incoming(message);
         try {
             StandardFields.check(request);
             request.getGroups(NoOrders.FIELD).forEach(StandardFields::checkOrder);
