@@ -38,7 +38,6 @@ import io.bourse.gateway.transport.limits.Workers;
 import io.bourse.gateway.transport.tcp.ClusterLoop;
 import io.bourse.gateway.transport.tcp.EventLoops;
 import io.bourse.gateway.transport.tcp.ListeningPort;
-import io.bourse.gateway.transport.tcp.ListeningPort.PortInUseException;
 import io.bourse.gateway.transport.tcp.ReloadingTls;
 import io.bourse.gateway.transport.websocket.PolledStreams;
 import io.bourse.gateway.transport.websocket.StreamHub;
@@ -262,8 +261,8 @@ public final class Gateway implements AutoCloseable {
 
     private void shareThread(final AeronTransport transport) {
         if (!ClusterLoop.isAvailable()) {
-            LOG.info("the binary protocol uses a thread of its own, which is slower on a small host: "
-                + "sharing one with the cluster client needs epoll and the options in jvm.options");
+            LOG.info("FIX and the binary protocol use another thread, which is slower on a small host: "
+                + "sharing that of the cluster client needs epoll and the options in jvm.options");
             return;
         }
         clusterLoop = open(new ClusterLoop());
@@ -381,10 +380,10 @@ public final class Gateway implements AutoCloseable {
     private void openClientPorts(
         final GatewayOptions options, final InetSocketAddress address, final Wiring wiring, final EventLoops loops,
         final ClusterRequests cluster, final Authenticator authenticator, final Catalogue catalogue, final SslContext tls) {
+        // The handshakes of TLS would delay the cluster agent.
+        final EventLoopGroup shared = clusterLoop == null || tls != null ? loops : clusterLoop.group();
         if (options.binaryPort() >= 0) {
             final List<Core> own = IntStream.range(2, cores.count()).mapToObj(cores::at).toList();
-            // The handshakes of TLS would delay the cluster agent.
-            final EventLoopGroup shared = clusterLoop == null || tls != null ? loops : clusterLoop.group();
             final EventLoopGroup binaryLoops = own.isEmpty() ? shared : openLoops(EventLoops.spinning(own, "gateway-binary"));
             binaryPort = drain.addSessionPort(
                 open(new BinaryServer(clients, binaryLoops, cluster, authenticator, catalogue, wiring.futuresTransfers(),
@@ -392,7 +391,7 @@ public final class Gateway implements AutoCloseable {
                 options.connectionsPerAddress(), tls, options.plainText())).port());
         }
         if (options.fixPort() >= 0) {
-            fixPort = drain.addSessionPort(open(wiring.fixServer().listen(loops,
+            fixPort = drain.addSessionPort(open(wiring.fixServer().listen(shared,
                 new InetSocketAddress(address.getAddress(), options.fixPort()), options.connectionsPerAddress(), tls)).port());
         }
     }

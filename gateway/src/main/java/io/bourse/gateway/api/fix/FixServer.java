@@ -7,11 +7,11 @@ import io.bourse.gateway.trading.orders.ReadYourWrites;
 import io.bourse.gateway.transport.identity.Authenticator;
 import io.bourse.gateway.transport.limits.TransferLimit;
 import io.bourse.gateway.transport.limits.Workers;
-import io.bourse.gateway.transport.tcp.EventLoops;
 import io.bourse.gateway.transport.tcp.ListeningPort;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.StoredOrders;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 
 import java.net.InetSocketAddress;
@@ -57,7 +57,7 @@ public final class FixServer implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public FixServer listen(
-        final EventLoops loops, final InetSocketAddress address, final int connectionsPerAddressMax, final SslContext tls) {
+        final EventLoopGroup loops, final InetSocketAddress address, final int connectionsPerAddressMax, final SslContext tls) {
         isEncrypted = tls != null;
         // Takes half a second, which the first client should not have to wait for.
         workers.submit(() -> {
