@@ -24,7 +24,6 @@ public final class Cancels {
     private static final Pattern FIX_QUOTING = Pattern.compile("\u0001((134|135|293|294)=[0.]*[^0.\u0001]|20001=)");
     /** A quantity that is not zero, or an escape that could hide its name. */
     private static final Pattern JSON_QUOTING = Pattern.compile("_quantity\"\\s*+:\\s*+(?!null|\"?0[0.]*+[\",}\\s])|\\\\");
-    private static final Pattern CANCELLING_PATH = Pattern.compile("/(cancel|countdown|countdownCancelAll)$");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
@@ -51,7 +50,8 @@ public final class Cancels {
 
     /** Applies the rule to an HTTP request that needs the scope TRADE. */
     public static boolean includesHttp(final String method, final String path, final byte[] body) {
-        if ("DELETE".equals(method) || CANCELLING_PATH.matcher(path).find()) {
+        if ("DELETE".equals(method) || path.endsWith("/cancel") || path.endsWith("/countdown") ||
+            path.endsWith("/countdownCancelAll")) {
             return true;
         }
         return path.endsWith("/quotes") && !JSON_QUOTING.matcher(new String(body, StandardCharsets.ISO_8859_1)).find();

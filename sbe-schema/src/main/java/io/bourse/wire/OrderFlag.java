@@ -27,6 +27,7 @@ public enum OrderFlag {
     /** The slot of {@link LabelTail} that holds the bits. */
     public static final int SLOT = 3;
 
+    private final String field = name().toLowerCase(Locale.ROOT);
     private final Use use;
     private final int fixTag;
     private final String binanceName;
@@ -71,7 +72,7 @@ public enum OrderFlag {
 
     /** Its name in {@code /api/v1}. */
     public String field() {
-        return name().toLowerCase(Locale.ROOT);
+        return field;
     }
 
     /** The flags that meet a condition. */

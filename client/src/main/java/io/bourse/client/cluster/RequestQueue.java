@@ -61,6 +61,7 @@ final class RequestQueue {
     private final long deadlineNs;
     private Runnable wake = () -> { };
     private volatile boolean closed;
+    private volatile boolean isHeld;
 
     RequestQueue(final long gatewayEpoch, final long deadlineNs, final NanoClock clock) {
         this.correlationIds = new AtomicLong(gatewayEpoch << CORRELATION_BITS);
@@ -71,6 +72,13 @@ final class RequestQueue {
     /** Sets the action to run after each new request. Must be set before the first request. */
     void wakeWith(final Runnable newWake) {
         wake = newWake;
+    }
+
+    /** Agent: whether it holds a batch. It then looks at the queue again soon, so new requests need not wake it. */
+    void hold(final boolean isHeldNow) {
+        if (isHeld != isHeldNow) {
+            isHeld = isHeldNow;
+        }
     }
 
     /** Encodes a message with the given correlation id. */
@@ -98,7 +106,7 @@ final class RequestQueue {
             }
         } else if (closed) {
             end(request);
-        } else {
+        } else if (!isHeld) {
             wake.run();
         }
         return request.future();

@@ -48,6 +48,12 @@ final class RequestTracker implements ResultAdapter.Listener {
     /** Sets the monotonic time, at the start of each duty cycle. */
     void onTime(final long newNowNs) {
         nowNs = newNowNs;
+        queue.hold(false);
+    }
+
+    /** The waiting messages are held until a later duty cycle, which follows soon. */
+    void onHeld() {
+        queue.hold(true);
     }
 
     /** The cluster has sent a reply at a time of the log. */

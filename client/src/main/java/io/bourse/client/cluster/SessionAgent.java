@@ -241,6 +241,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         if (!pacer.isDue(tracker.answeredSequenceMax(), nowNs)) {
             // The next sleep is then short, in case no response ends it.
             waiter.reset();
+            tracker.onHeld();
             return;
         }
         final boolean isSent = connection.flush();

@@ -17,12 +17,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Form-encoded parameters of query and body. If both have one, that of the query is used. */
 final class Form {
     /** Times from here on are in microseconds: in milliseconds they would be after the year 5000. */
     private static final long FIRST_MICROSECONDS = 100_000_000_000_000L;
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern FRACTION = Pattern.compile("[0-9]{1,18}\\.[0-9]{1,3}");
     /** Parameters of every signed request. */
     private static final Set<String> COMMON = Set.of("apiKey", "timestamp", "recvWindow", "signature", "returnRateLimits");
 
@@ -123,7 +126,7 @@ final class Form {
         if (value == null) {
             return otherwise;
         }
-        if (!value.matches("[0-9]{1,18}")) {
+        if (!WHOLE_NUMBER.matcher(value).matches()) {
             throw RequestCode.BAD_NUMBER.error("Illegal characters found in parameter '" + name +
                 "'; legal range is '^[0-9]{1,18}$'.");
         }
@@ -139,7 +142,7 @@ final class Form {
     /** A number of milliseconds, which may have three decimals; rounded down. */
     long durationMs(final String name, final long otherwise) {
         final String value = text(name);
-        return value != null && value.matches("[0-9]{1,18}\\.[0-9]{1,3}") ?
+        return value != null && FRACTION.matcher(value).matches() ?
             Long.parseLong(value.substring(0, value.indexOf('.'))) : number(name, otherwise);
     }
 

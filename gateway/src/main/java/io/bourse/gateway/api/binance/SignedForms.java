@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Authenticates signed forms. The signature covers query and body as sent, without the signature itself. */
@@ -21,6 +22,7 @@ final class SignedForms {
     private static final long WINDOW_MS = 5_000;
     private static final long WINDOW_MS_MAX = 60_000;
     private static final long AHEAD_MS_MAX = 1_000;
+    private static final Pattern API_KEY = Pattern.compile("[A-Za-z0-9_-]{1,128}");
 
     private final Authenticator authenticator;
     private final LongSupplier clockMs;
@@ -48,7 +50,7 @@ final class SignedForms {
 
     /** Checks the format of an API key. */
     static String checked(final String apiKey) {
-        if (apiKey == null || !apiKey.matches("[A-Za-z0-9_-]{1,128}")) {
+        if (apiKey == null || !API_KEY.matcher(apiKey).matches()) {
             throw AccessCode.BAD_KEY.error("API-key format invalid.");
         }
         return apiKey;

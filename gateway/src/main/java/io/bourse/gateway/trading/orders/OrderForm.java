@@ -26,6 +26,7 @@ import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 
 import static io.bourse.gateway.transport.request.OrderField.DISPLAY_QUANTITY;
 import static io.bourse.gateway.transport.request.OrderField.EXPIRE_TIME;
@@ -43,7 +44,8 @@ import static io.bourse.gateway.transport.request.OrderField.TRAILING_DELTA;
  */
 public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     private static final long EXPIRE_TIME_MS_MAX = Long.MAX_VALUE / TimeUnit.MILLISECONDS.toNanos(1);
-    private static final String CLIENT_ORDER_ID = "[A-Za-z0-9_.:/-]{1," + PackedAscii.CLIENT_ORDER_ID_MAX_LENGTH + "}";
+    private static final Pattern CLIENT_ORDER_ID =
+        Pattern.compile("[A-Za-z0-9_.:/-]{1," + PackedAscii.CLIENT_ORDER_ID_MAX_LENGTH + "}");
 
     /**
      * Converts an order into the units of its instrument.
@@ -116,7 +118,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     /** Checks the format of a client order id; null is valid. */
     public static void checkClientOrderId(final String clientOrderId) {
-        if (clientOrderId != null && !clientOrderId.matches(CLIENT_ORDER_ID)) {
+        if (clientOrderId != null && !CLIENT_ORDER_ID.matcher(clientOrderId).matches()) {
             throw TradingCode.INVALID_CLIENT_ORDER_ID.error("A client order id must have 1 to " +
                 PackedAscii.CLIENT_ORDER_ID_MAX_LENGTH + " letters, digits or one of _.:/- and nothing else.");
         }

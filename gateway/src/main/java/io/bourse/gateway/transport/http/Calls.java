@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 /** Calls the handlers of an API, each on a worker and within a deadline, unless the cache has the response. Never blocks. */
 public final class Calls {
+    private final Timeouts timeouts = new Timeouts();
     private final Workers workers;
     private final ResponseCache cache;
 
@@ -44,6 +45,6 @@ public final class Calls {
 
     private <T> CompletableFuture<T> submit(
         final Work work, final String network, final RequestDeadline deadline, final Supplier<T> task) {
-        return workers.submit(work, network, () -> deadline.during(task)).orTimeout(deadline.leftNs(), TimeUnit.NANOSECONDS);
+        return timeouts.watch(workers.submit(work, network, () -> deadline.during(task)), deadline);
     }
 }

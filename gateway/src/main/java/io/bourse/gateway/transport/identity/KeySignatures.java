@@ -3,7 +3,6 @@ package io.bourse.gateway.transport.identity;
 import io.bourse.gateway.business.users.Users.Algorithm;
 import io.bourse.gateway.business.users.Users.ApiKey;
 
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
@@ -12,7 +11,6 @@ import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Locale;
 
 /** Signatures of API keys: HMAC-SHA256 in hex, or Ed25519 in Base64, over the same bytes. */
 public final class KeySignatures {
@@ -37,11 +35,10 @@ public final class KeySignatures {
 
     /** Whether a text is the signature of a key over some bytes. An HMAC is compared in constant time. */
     static boolean isSignedBy(final ApiKey key, final String signature, final byte[]... parts) {
-        if (key.algorithm() == Algorithm.HMAC) {
-            return MessageDigest.isEqual(RequestSignature.hmacHex(key.secret(), parts).getBytes(StandardCharsets.US_ASCII),
-                signature.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.ISO_8859_1));
-        }
         try {
+            if (key.algorithm() == Algorithm.HMAC) {
+                return MessageDigest.isEqual(RequestSignature.hmac(key.secret(), parts), bytes(key, signature));
+            }
             final Signature verifier = Signature.getInstance(ED25519);
             verifier.initVerify(publicKey(key.secret()));
             for (final byte[] part : parts) {

@@ -10,8 +10,8 @@ import io.bourse.gateway.transport.request.RequestErrors;
 import io.bourse.gateway.transport.request.ServerCode;
 import io.bourse.schema.ResultCode;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,7 +21,6 @@ import java.util.function.Supplier;
 /** Asks the engine whether a request is new, so that the response is the same at every gateway and after every restart. */
 public final class Replays {
     private static final Set<Scope> READ_ONLY = Set.of(Scope.READ);
-    private static final int NONCE_DIGITS = 16;
     private static final int RECENT_COUNT = 1 << 16;
 
     /** How often a signature is accepted. */
@@ -53,8 +52,8 @@ public final class Replays {
         if (policy == Policy.REPEATABLE || READ_ONLY.equals(caller.scopes())) {
             return;
         }
-        final String hash = RequestSignature.hmacHex(caller.userId().getBytes(StandardCharsets.US_ASCII), content);
-        final long nonce = HexFormat.fromHexDigitsToLong(hash, 0, NONCE_DIGITS);
+        final byte[] hash = RequestSignature.hmac(caller.userId().getBytes(StandardCharsets.US_ASCII), content);
+        final long nonce = ByteBuffer.wrap(hash).getLong();
         final CarriedNonce carried = CarriedNonce.current();
         if (policy == Policy.ONCE && carried != null) {
             carried.set(caller.accountId(), nonce, timestampMs);

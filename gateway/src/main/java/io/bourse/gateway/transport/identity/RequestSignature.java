@@ -16,10 +16,12 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public record RequestSignature(String timestamp, String method, String target, byte[] body) {
     private static final String ALGORITHM = "HmacSHA256";
+    /** It is only copied, which saves the search for a provider. */
+    private static final Mac PROTOTYPE = prototype();
 
     /** The signature with this secret. */
     public String hex(final byte[] secret) {
-        return hmacHex(secret, head(), body);
+        return HexFormat.of().formatHex(hmac(secret, head(), body));
     }
 
     /** The signed bytes before the body. */
@@ -27,15 +29,25 @@ public record RequestSignature(String timestamp, String method, String target, b
         return (timestamp + '\n' + method + '\n' + target + '\n').getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Lower-case hex of the HMAC-SHA256 of the concatenated parts. */
-    static String hmacHex(final byte[] secret, final byte[]... parts) {
+    /** The HMAC-SHA256 of the concatenated parts. */
+    static byte[] hmac(final byte[] secret, final byte[]... parts) {
         try {
-            final Mac mac = Mac.getInstance(ALGORITHM);
+            final Mac mac = (Mac) PROTOTYPE.clone();
             mac.init(new SecretKeySpec(secret, ALGORITHM));
             for (final byte[] part : parts) {
                 mac.update(part);
             }
-            return HexFormat.of().formatHex(mac.doFinal());
+            return mac.doFinal();
+        } catch (final GeneralSecurityException | CloneNotSupportedException ex) {
+            throw new IllegalStateException("this JDK cannot copy or use its " + ALGORITHM, ex);
+        }
+    }
+
+    private static Mac prototype() {
+        try {
+            final Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(new SecretKeySpec(new byte[1], ALGORITHM));
+            return mac;
         } catch (final GeneralSecurityException ex) {
             throw new IllegalStateException("this JDK has no " + ALGORITHM, ex);
         }

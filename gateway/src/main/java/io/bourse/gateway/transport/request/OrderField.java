@@ -32,6 +32,7 @@ public enum OrderField {
     /** The terms that FIX sends as one decimal field. */
     public static final List<OrderField> WITH_FIX_TAG = NUMBERS.stream().filter(term -> term.fixTag != 0).toList();
 
+    private final String text = name().toLowerCase(Locale.ROOT);
     private final Unit unit;
     private final TradingCode rejection;
     private final String binanceName;
@@ -82,6 +83,6 @@ public enum OrderField {
     /** Its name in the manual, in messages and in {@code /api/v1}. */
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return text;
     }
 }

@@ -65,7 +65,10 @@ public final class Parameters {
 
     /** The same for a JSON body. */
     public void addBody(final byte[] body, final Map<String, Field> fields) {
-        final boolean hasData = fields.values().stream().anyMatch(field -> field.kind() == Field.Kind.DATA);
+        boolean hasData = false;
+        for (final Field field : fields.values()) {
+            hasData |= field.kind() == Field.Kind.DATA;
+        }
         addObject(StrictJson.object(body, hasData), fields);
     }
 

@@ -139,8 +139,10 @@ public final class StrictJson {
     }
 
     private static String checked(final String text) {
-        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-            throw RequestCode.BAD_ENCODING.error("A string contains an unpaired surrogate.");
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
+                throw RequestCode.BAD_ENCODING.error("A string contains an unpaired surrogate.");
+            }
         }
         return text;
     }
