@@ -23,6 +23,11 @@ public final class WritePacer {
         intervalNs = Math.min(INTERVAL_PER_DURATION * (writeEndedNs - writeBeganNs), intervalNsMax);
     }
 
+    /** The ns until the next write is due; 0 or less if it is. */
+    public long leftNs(final long nowNs) {
+        return intervalNs - (nowNs - beganNs);
+    }
+
     /** Whether the next write may start. A full batch need not wait for this. */
     public boolean isDue(final long nowNs) {
         return intervalNs == 0 || nowNs - beganNs >= intervalNs;

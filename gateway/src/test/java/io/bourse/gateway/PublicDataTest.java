@@ -22,7 +22,9 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.TestExchange.await;
@@ -105,7 +107,7 @@ class PublicDataTest {
         try (Jedis statistics = new Jedis(URI.create(exchange.option("--redis-url")))) {
             statistics.configResetStat();
             order(buyer, "BUY", 17);
-            await(() -> redis.depth(MARKET, 9).contains("\"17\""));
+            await(() -> redis.depth(MARKET, 99).contains("\"17\""));
             assertEquals(trades, cached(target).toString());
             assertFalse(statistics.info("commandstats").contains("zrevrangebyscore"));
             cached(target + "0");
@@ -129,6 +131,17 @@ class PublicDataTest {
         } finally {
             exchange.closeOtherGateways();
         }
+    }
+
+    @Test
+    void shouldNeverBeBehindRedisWhileTheBookChanges() {
+        final CompletableFuture<Void> orders = CompletableFuture.runAsync(
+            () -> IntStream.range(0, 150).forEach(i -> order(buyer, "BUY", 30 + i % 9)), Thread::startVirtualThread);
+        while (!orders.isDone()) {
+            final long storedId = RestClient.JSON.readTree(redis.depth(MARKET, 1)).path("lastUpdateId").asLong();
+            assertTrue(ok(seller.get(OF_BOOK.getFirst())).json().path("lastUpdateId").asLong() >= storedId);
+        }
+        orders.join();
     }
 
     @Test
@@ -182,7 +195,7 @@ class PublicDataTest {
         tradeAndFillTheCache();
         exchange.stopRedis();
         try {
-            assertEquals("MARKET_DATA_UNAVAILABLE", buyer.get(OF_TRADES.getFirst()).text("code"));
+            await(() -> "MARKET_DATA_UNAVAILABLE".equals(buyer.get(OF_TRADES.getFirst()).json().path("code").asString()));
         } finally {
             exchange.startRedis();
         }

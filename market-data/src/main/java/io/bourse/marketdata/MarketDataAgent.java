@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads the event stream and updates Redis. Each write compares the checkpoint in Redis with the one this process wrote
@@ -44,6 +45,9 @@ final class MarketDataAgent implements Agent {
     /** Maximum delay after an error. */
     static final long BACK_OFF_MAX_NS = 2_000_000_000L;
 
+    /** A shorter pause before the next write is not worth telling the readers. */
+    private static final long QUIET_MS_MIN = 2;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(MarketDataAgent.class);
 
     private enum State { RESTORE, REBUILD, REWRITE, FOLLOW, STANDBY }
@@ -68,6 +72,8 @@ final class MarketDataAgent implements Agent {
     private long knownBeats;
     private long beatNs;
     private long sizesNs;
+    /** Readers were promised that nothing is written before this time. */
+    private long quietUntilNs;
     private boolean isRestored;
     /** The event after which the stream was unusable last time; -1 if it never was. */
     private long unusableAfter = -1;
@@ -89,6 +95,7 @@ final class MarketDataAgent implements Agent {
         this.nanoClock = nanoClock;
         retryAtNs = nanoClock.nanoTime();
         sizesNs = retryAtNs;
+        quietUntilNs = retryAtNs;
     }
 
     @Override
@@ -161,6 +168,8 @@ final class MarketDataAgent implements Agent {
                 written = view.checkpoint();
                 writtenText = written.text();
                 isRestored = true;
+                // The previous writer may have made a promise.
+                quietUntilNs = nanoClock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(store.quietMs());
                 LOGGER.info("restored from Redis, goes on after event {}", view.eventSequence());
                 enter(State.FOLLOW, nowNs);
             }
@@ -262,8 +271,12 @@ final class MarketDataAgent implements Agent {
         if (inFlight != null) {
             return send(nowNs);
         }
+        final boolean isQuiet = nowNs - quietUntilNs < 0;
+        if (isQuiet && unwrittenEvents() >= FULL_BATCH_EVENTS) {
+            return 0;
+        }
         final int events = poll();
-        if (!view.isAtBoundary()) {
+        if (isQuiet || !view.isAtBoundary()) {
             return events;
         }
         if (events == 0 && feed.isFollowing()) {
@@ -277,7 +290,7 @@ final class MarketDataAgent implements Agent {
             enter(State.REWRITE, nowNs);
             return 1;
         }
-        final long unwrittenEvents = view.eventSequence() - written.event().eventSequence();
+        final long unwrittenEvents = unwrittenEvents();
         if (unwrittenEvents < FULL_BATCH_EVENTS && !pacer.isDue(nowNs)) {
             return events;
         }
@@ -303,11 +316,17 @@ final class MarketDataAgent implements Agent {
         return events;
     }
 
+    private long unwrittenEvents() {
+        return view.eventSequence() - written.event().eventSequence();
+    }
+
     private int send(final long nowNs) {
+        final boolean isCatchingUp = unwrittenEvents() >= FULL_BATCH_EVENTS / 2;
         // After a failed call it is unknown whether the batch took effect. Sending it again is safe and returns the result.
         final String next = inFlight.text();
         final String stored = store.commit(writtenText, next, inFlightBatch);
-        pacer.onWrite(nowNs, nanoClock.nanoTime());
+        final long endedNs = nanoClock.nanoTime();
+        pacer.onWrite(nowNs, endedNs);
         lastLookNs = nowNs;
         if (stored.equals(next)) {
             written = inFlight;
@@ -321,7 +340,19 @@ final class MarketDataAgent implements Agent {
         } else {
             onOtherCheckpoint(stored, nowNs);
         }
+        if (state == State.FOLLOW && !isCatchingUp) {
+            promiseQuiet(endedNs - nowNs);
+        }
         return 1;
+    }
+
+    /** Tells readers of the pause that the pacer makes anyway, less the time that telling them may take. */
+    private void promiseQuiet(final long writeNs) {
+        final long quietMs = TimeUnit.NANOSECONDS.toMillis(pacer.leftNs(nanoClock.nanoTime()) - writeNs);
+        if (quietMs >= QUIET_MS_MIN) {
+            store.promiseQuiet(quietMs);
+            quietUntilNs = nanoClock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(quietMs);
+        }
     }
 
     /** A Redis that evicts keys keeps the checkpoint, which is used most, and loses a part of a book. */

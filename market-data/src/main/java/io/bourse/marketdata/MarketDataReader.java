@@ -43,9 +43,9 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     private static final int SYMBOL_LENGTH_MAX = 18;
     private static final BatchOptions ATOMIC =
         BatchOptions.defaults().executionMode(BatchOptions.ExecutionMode.IN_MEMORY_ATOMIC);
-    /** Returns the checkpoint, and for each topic a hash of what its reads return. */
+    /** Returns the checkpoint, the ms without a write, and for each topic a hash of what its reads return. */
     private static final String VERSIONS = """
-        local versions = {redis.call('GET', KEYS[1]) or ''}
+        local versions = {redis.call('GET', KEYS[1]) or '', redis.call('PTTL', KEYS[2])}
         for _, reads in ipairs(cjson.decode(ARGV[1])) do
             local replies = {}
             for i, read in ipairs(reads) do
@@ -197,10 +197,14 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
     public CompletableFuture<StoreVersions> versions(final List<MarketTopic> topics) {
         final String reads = topics.stream().map(topic -> topic.reads().text()).collect(Collectors.joining(",", "[", "]"));
         return redisson.getScript(StringCodec.INSTANCE)
-            .<String>evalAsync(RScript.Mode.READ_WRITE, VERSIONS, RScript.ReturnType.STRING, List.of(RedisKeys.CHECKPOINT), reads)
+            .<String>evalAsync(RScript.Mode.READ_WRITE, VERSIONS, RScript.ReturnType.STRING,
+                List.of(RedisKeys.CHECKPOINT, RedisKeys.QUIET), reads)
             .toCompletableFuture().thenApply(text -> {
                 final List<String> parts = List.of(text.split(","));
-                return new StoreVersions(eventSequence(parts.getFirst()), parts.subList(1, parts.size()));
+                // Redis rounds its clock down, so the last millisecond may be over.
+                final long quietNs = Math.clamp(
+                    TimeUnit.MILLISECONDS.toNanos(Long.parseLong(parts.get(1)) - 1), 0, MarketDataAgent.WRITE_INTERVAL_NS_MAX);
+                return new StoreVersions(eventSequence(parts.getFirst()), parts.subList(2, parts.size()), quietNs);
             });
     }
 

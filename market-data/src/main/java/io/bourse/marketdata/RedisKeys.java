@@ -10,6 +10,7 @@ package io.bourse.marketdata;
  *   <tr><td>{@link #CHECKPOINT}</td><td>string, see {@link StoredCheckpoint}: the newest event that the
  *       data contains; {@code rebuilding ...} while the data is being rewritten</td></tr>
  *   <tr><td>{@link #BEAT}</td><td>string, heartbeat counter of the active process</td></tr>
+ *   <tr><td>{@link #QUIET}</td><td>string, expires before the next write</td></tr>
  *   <tr><td>{@link #INCOMPLETE}</td><td>string, exists while trades whose events were removed are missing</td></tr>
  *   <tr><td>{@link #ASSETS}</td><td>hash, asset id to JSON</td></tr>
  *   <tr><td>{@link #INSTRUMENTS}</td><td>hash, symbol to JSON</td></tr>
@@ -30,6 +31,8 @@ public final class RedisKeys {
     public static final String CHECKPOINT = "bourse:{md}:checkpoint";
     /** Heartbeat counter; incremented by the active process while it has nothing to write. */
     public static final String BEAT = "bourse:{md}:beat";
+    /** The active process writes no data as long as this key lives, so readers need not look for changes. */
+    public static final String QUIET = "bourse:{md}:quiet";
     /** Sequence of the newest event whose trades are missing, because PostgreSQL has not answered yet. */
     public static final String INCOMPLETE = "bourse:{md}:incomplete";
     /** Hash of assets. */

@@ -4,6 +4,7 @@ import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,16 @@ final class RedisStore implements AutoCloseable {
     String checkpointText() {
         final String text = string(RedisKeys.CHECKPOINT);
         return text == null ? "" : text;
+    }
+
+    /** Tells readers that no data is written for some time. */
+    void promiseQuiet(final long durationMs) {
+        redisson.<String>getBucket(RedisKeys.QUIET, StringCodec.INSTANCE).set("", Duration.ofMillis(durationMs));
+    }
+
+    /** What is left of such a promise. */
+    long quietMs() {
+        return Math.max(0, redisson.getBucket(RedisKeys.QUIET, StringCodec.INSTANCE).remainTimeToLive());
     }
 
     /** Increments the heartbeat counter: this process is active and has nothing to write. */

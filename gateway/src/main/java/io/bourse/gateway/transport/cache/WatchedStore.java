@@ -7,13 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
  * A store whose parts, the topics, have versions. It is asked one question at a time, for all requests that have arrived since
- * the previous one. No request uses a question that was sent before it arrived, so the cache is never behind the store.
- * Thread-safe.
+ * the previous one. A request uses an earlier answer only while the store's writer has promised not to write, so the cache is
+ * never behind the store. Thread-safe.
  *
  * @param <T> names a topic
  */
@@ -21,6 +22,11 @@ public final class WatchedStore<T> {
     /** Requests that wait for the next question. Further ones read the store themselves, within the budget of their client. */
     static final int WAITING_MAX = 8_192;
 
+    private record Promise(String version, long eventSequence, long untilNs) {
+    }
+
+    /** A topic is asked for only after it was read, so the markets limit their number. */
+    private final Map<Object, Promise> promises = new ConcurrentHashMap<>();
     private final Class<T> topicType;
     private final Function<List<T>, CompletableFuture<StoreVersions>> reader;
     private final LongPredicate isFresh;
@@ -46,6 +52,10 @@ public final class WatchedStore<T> {
 
     /** The present versions of some topics; null if the store is stale or fails, or too many requests wait. */
     CompletableFuture<List<String>> versions(final List<Object> topics) {
+        final List<String> promised = promised(topics);
+        if (promised != null) {
+            return CompletableFuture.completedFuture(promised);
+        }
         final CompletableFuture<List<String>> versions;
         final boolean wasAsking;
         synchronized (this) {
@@ -61,6 +71,20 @@ public final class WatchedStore<T> {
             takeNext().ask();
         }
         return isFailing ? CompletableFuture.completedFuture(null) : versions;
+    }
+
+    /** Returns null unless every version is known to be current. */
+    private List<String> promised(final List<Object> topics) {
+        final long nowNs = System.nanoTime();
+        final List<String> versions = new ArrayList<>();
+        for (final Object topic : topics) {
+            final Promise promise = promises.get(topic);
+            if (promise == null || nowNs - promise.untilNs >= 0 || !isFresh.test(promise.eventSequence)) {
+                return null;
+            }
+            versions.add(promise.version);
+        }
+        return versions;
     }
 
     private synchronized Question takeNext() {
@@ -80,9 +104,11 @@ public final class WatchedStore<T> {
         private final Map<List<Object>, CompletableFuture<List<String>>> waiting = new LinkedHashMap<>();
         private final Map<Object, Integer> indexByTopic = new LinkedHashMap<>();
         private int requestCount;
+        private long askedNs;
 
         private void ask() {
             if (requestCount > 0) {
+                askedNs = System.nanoTime();
                 waiting.keySet().forEach(all -> all.forEach(topic -> indexByTopic.putIfAbsent(topic, indexByTopic.size())));
                 CompletableFuture.completedFuture(indexByTopic.keySet().stream().map(topicType::cast).toList())
                     .thenCompose(reader).whenComplete(this::onAnswer);
@@ -96,8 +122,12 @@ public final class WatchedStore<T> {
                 List.of(this, giveUp()).forEach(each -> each.waiting.values().forEach(versions -> versions.complete(null)));
                 return;
             }
-            takeNext().ask();
             final boolean isUsable = answer.eventSequence() > 0 && isFresh.test(answer.eventSequence());
+            if (isUsable && answer.quietNs() > 0) {
+                indexByTopic.forEach((topic, index) -> promises.put(
+                    topic, new Promise(answer.versions().get(index), answer.eventSequence(), askedNs + answer.quietNs())));
+            }
+            takeNext().ask();
             waiting.forEach((topics, versions) -> versions.complete(isUsable ? versionsOf(topics, answer) : null));
         }
 

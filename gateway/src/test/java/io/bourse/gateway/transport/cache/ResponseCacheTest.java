@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -24,6 +25,7 @@ class ResponseCacheTest {
     private long catalogueVersion;
     private boolean isFresh = true;
     private boolean isDown;
+    private long quietNs;
     private int readCount;
     private int questionCount;
 
@@ -59,6 +61,20 @@ class ResponseCacheTest {
         };
         assertEquals("2", text(get("a", overtaken)));
         assertEquals("3", text(get("a", this::read)));
+    }
+
+    @Test
+    void shouldAskNothingWhileTheWriterIsQuiet() {
+        quietNs = 1;
+        warm("a", this::read);
+        value++;
+        quietNs = TimeUnit.HOURS.toNanos(1);
+        assertEquals("1", text(get("a", this::read)), "the first promise has ended");
+        questionCount = 0;
+        assertTrue(send("a", this::read).isDone());
+        assertEquals(0, questionCount);
+        isFresh = false;
+        assertReads(3, "a", this::read);
     }
 
     @Test
@@ -163,7 +179,7 @@ class ResponseCacheTest {
 
     private CompletableFuture<StoreVersions> versions(final List<String> topics) {
         questionCount++;
-        final StoreVersions present = new StoreVersions(1, topics.stream().map(topic -> topic + value).toList());
+        final StoreVersions present = new StoreVersions(1, topics.stream().map(topic -> topic + value).toList(), quietNs);
         return isDown ? CompletableFuture.failedFuture(new IllegalStateException("down")) :
             CompletableFuture.supplyAsync(() -> present, pending::add);
     }
