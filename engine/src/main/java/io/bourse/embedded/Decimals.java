@@ -21,10 +21,15 @@ final class Decimals {
 
     /** The number of steps in a value, which must be 1 to a maximum. */
     static long steps(final String name, final BigDecimal value, final BigDecimal step, final long countMax) {
+        return steps(name, value, step, countMax, "");
+    }
+
+    /** The same with an end for the message about a value that is too high. */
+    static long steps(final String name, final BigDecimal value, final BigDecimal step, final long countMax, final String why) {
         final BigDecimal highest = times(countMax, step);
         if (value.compareTo(step) < 0 || value.compareTo(highest) > 0) {
             throw new IllegalArgumentException("the " + name + " " + text(value) + " must be between " + text(step) + " and " +
-                text(highest));
+                text(highest) + (value.compareTo(highest) > 0 ? why : ""));
         }
         final long count = value.divide(step, 0, RoundingMode.DOWN).longValueExact();
         if (step.multiply(BigDecimal.valueOf(count)).compareTo(value) != 0) {

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What has become of an order.
+ * What has become of an order in its own matching, before any stop that it has triggered.
  *
  * @param orderId   0 if it was rejected
+ * @param trades    all trades of the call, also those of the orders that it has triggered
  * @param rejection why nothing has changed
  */
 public record OrderResult(

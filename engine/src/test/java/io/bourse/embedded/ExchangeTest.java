@@ -1,7 +1,10 @@
 package io.bourse.embedded;
 
+import io.bourse.engine.InstrumentState;
+import io.bourse.engine.Limit;
 import io.bourse.engine.OrderStatus;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.SelfTradePrevention;
 import io.bourse.engine.book.Side;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
@@ -13,11 +16,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -126,7 +134,134 @@ class ExchangeTest {
         assertSays("must be between 0.1 and", () -> exchange.place(NewOrder.buy("bob", "MATIC_USDT", "1e999999999")));
         assertSays("no number such as", () -> exchange.deposit("bob", "USD", "1,5"));
         assertSays("call limit first", () -> NewOrder.buy("bob", "MATIC_USDT", "1").postOnly());
+        assertSays("one of [MATIC_USDT]", () -> exchange.setState("MATIC_USD", InstrumentState.HALT));
+        assertSays("a lower maxPrice", () -> exchange.place(NewOrder.buy("bob", "MATIC_USDT", "1e12")));
+        assertSays("a higher maxPrice", () -> exchange.place(NewOrder.buy("bob", "MATIC_USDT", "1").stopLoss("1e12")));
+        assertSays("0.02 for 2 %", () -> exchange.place(NewOrder.buy("bob", "MATIC_USDT", "1").trailing("2")));
+        assertSays("must be between 1970", () -> exchange.advanceTime(Instant.MAX));
+        assertSays("in a larger unit", () -> exchange.deposit("bob", "USD", "1e999999999"));
         assertArrayEquals(before, saved(exchange));
+        assertEquals(List.of(), exchange.setState("MATIC_USDT", InstrumentState.HALT));
+    }
+
+    @Test
+    void shouldKeepEveryTermOrNameTheContradiction() {
+        final List<UnaryOperator<NewOrder>> terms = List.of(NewOrder::postOnly, NewOrder::immediateOrCancel, NewOrder::fillOrKill,
+            NewOrder::day, it -> it.goodTill(Instant.EPOCH), it -> it.stopLoss("1"), it -> it.takeProfit("2"),
+            it -> it.trailing("0.1"), it -> it.iceberg("1"), it -> it.immediateOrCancel().minimumQuantity("1"),
+            it -> it.selfTradePrevention(SelfTradePrevention.DECREMENT), it -> it.limit("100"));
+        final NewOrder order = NewOrder.buy("bob", "MATIC_USDT", "5").limit("99");
+        for (final UnaryOperator<NewOrder> one : terms) {
+            for (final UnaryOperator<NewOrder> other : terms) {
+                // If a call dropped an earlier one, their order would matter.
+                assertEquals(built(() -> one.apply(other.apply(order))), built(() -> other.apply(one.apply(order))));
+            }
+            assertEquals(one.apply(order.limit("100")), one.apply(order).limit("100"));
+        }
+        assertSays("leave out postOnly, or fillOrKill", () -> order.postOnly().fillOrKill());
+        assertSays("OrderList.oco", () -> order.stopLoss("1").takeProfit("2"));
+        assertSays("postOnly or a trigger", () -> OrderList.oco(order, order.stopLoss("1")));
+    }
+
+    @Test
+    void shouldWithdrawBeyondTheLimitOfThirtyDaysWithoutAnyTime() {
+        final Exchange exchange = listed(Exchange.withBalances());
+        exchange.setLimit(Limit.TRANSFER_IDS_PER_ACCOUNT, 3);
+        exchange.setLimit(Limit.TRANSFER_IDS, 3);
+        for (int i = 0; i < 10; i++) {
+            exchange.deposit("alice", "USDT", "1");
+            assertTrue(exchange.withdraw("alice", "USDT", "1"));
+        }
+    }
+
+    @Test
+    void shouldSayWhyADepositDoesNotFitAndWhatWouldWork() {
+        final Exchange exchange = Exchange.withBalances();
+        exchange.addAsset("ETH", 18);
+        exchange.addAsset("WETH", 16);
+        assertSays("add it with 16 decimals or fewer, or call setLimit(Limit.SUPPLY_SHARES, 4)",
+            () -> exchange.deposit("alice", "ETH", "1"));
+        assertSays("add it with 14 decimals or fewer", () -> exchange.deposit("alice", "ETH", "100"));
+        exchange.deposit("alice", "WETH", "1");
+        exchange.setLimit(Limit.SUPPLY_SHARES, 4);
+        List.of("alice", "bob", "carol", "dave").forEach(account -> exchange.deposit(account, "ETH", "1"));
+        assertSays("all accounts together can hold at most 4.6", () -> exchange.deposit("erin", "ETH", "1"));
+    }
+
+    @Test
+    void shouldKeepARaisedLimitInTheSavedState() throws IOException {
+        final Exchange exchange = Exchange.withoutBalances();
+        for (int i = 0; i < 256; i++) {
+            exchange.addAsset("A" + i, 0);
+        }
+        assertSays("raise Limit.ASSETS from 256", () -> exchange.addAsset("B", 0));
+        assertSays("between 256 and 380", () -> exchange.setLimit(Limit.ASSETS, 381));
+        exchange.setLimit(Limit.ASSETS, 300);
+        exchange.addAsset("B", 0);
+        assertEquals(300, Exchange.restore(new ByteArrayInputStream(saved(exchange))).limit(Limit.ASSETS));
+    }
+
+    @Test
+    void shouldRunABracketOrderWithoutBalancesAcrossARestore() throws IOException {
+        final Exchange first = listed(Exchange.withoutBalances());
+        final NewOrder buy = NewOrder.buy("bob", "MATIC_USDT", "4");
+        final NewOrder sell = NewOrder.sell("alice", "MATIC_USDT", "4");
+        final List<Long> ids = first.placeList(OrderList.otoco(NewOrder.sell("bob", "MATIC_USDT", "4").limit("2"),
+            buy.limit("1").postOnly(), buy.stopLoss("3"))).orderIds();
+        first.place(NewOrder.buy("carol", "MATIC_USDT", "4"));
+        final Exchange exchange = Exchange.restore(new ByteArrayInputStream(saved(first)));
+        List.of("3", "5").forEach(price -> exchange.place(sell.limit(price)));
+
+        final List<Trade> trades = exchange.place(NewOrder.buy("carol", "MATIC_USDT", "4")).trades();
+
+        assertEquals(ids.getLast(), trades.getLast().taker().orderId());
+        assertEquals(new BigDecimal("20"), trades.getLast().amount());
+        assertEquals(List.of(), exchange.openOrders("bob"));
+        assertSays("needs balances", () -> exchange.place(NewOrder.byAmount("bob", "MATIC_USDT", Side.BUY, "5")));
+    }
+
+    @Test
+    void shouldLetAListenerCallTheExchangeAndKeepTheEventsInOrder() {
+        final Exchange exchange = listed(Exchange.withoutBalances());
+        final List<Class<?>> kinds = new ArrayList<>();
+        exchange.place(NewOrder.sell("alice", "MATIC_USDT", "1").limit("2"));
+        exchange.place(NewOrder.sell("alice", "MATIC_USDT", "2").limit("3"));
+        exchange.onEvent(event -> exchange.cancelAll("alice"));
+        exchange.onEvent(event -> kinds.add(event.getClass()));
+
+        final OrderResult result = exchange.place(NewOrder.buy("bob", "MATIC_USDT", "2"));
+
+        assertEquals(List.of(3L, OrderStatus.FILLED, 2), List.of(result.orderId(), result.status(), result.trades().size()));
+        assertEquals(List.of(Event.Accepted.class, Trade.class, Trade.class, Event.Cancelled.class), kinds);
+    }
+
+    /** In each file, alice has offered 8 at 2.5 with a deposit of 10, and bob has bought 4 of them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"with-balances", "without-balances"})
+    void shouldRestoreWhatAnEarlierReleaseHasSaved(final String kind) throws IOException {
+        try (InputStream in = getClass().getResourceAsStream("0.12.0-" + kind + ".bin")) {
+            final Exchange exchange = Exchange.restore(in);
+            assertEquals(new BigDecimal("4"), exchange.openOrder("alice", 1).orElseThrow().openQuantity());
+            exchange.advanceTime(Instant.parse("2030-01-01T00:00:00Z"));
+            exchange.place(NewOrder.buy("bob", "MATIC_USDT", "1").stopLoss("2.6"));
+            exchange.amend("alice", 1, "2.6", null);
+
+            final List<Trade> trades = exchange.place(NewOrder.buy("bob", "MATIC_USDT", "2")).trades();
+
+            assertEquals(List.of("2: 5.2", "3: 2.6"), trades.stream().map(it -> it.id() + ": " + it.amount()).toList());
+            if (kind.equals("with-balances")) {
+                // Her rebates for 7 were paid in the asset of his fees.
+                assertEquals(new Balance(new BigDecimal("2.007"), BigDecimal.ONE), exchange.balance("alice", "MATIC"));
+            }
+        }
+    }
+
+    private static Optional<NewOrder> built(final Supplier<NewOrder> calls) {
+        try {
+            return Optional.of(calls.get());
+        } catch (final IllegalArgumentException contradiction) {
+            return Optional.empty();
+        }
     }
 
     private static void assertSays(final String part, final Executable call) {

@@ -186,8 +186,10 @@ final class ClientLibrariesTest {
         final ReadmeProject project = new ReadmeProject("engine", 21, folder.resolve("engine-example"));
         assertEquals("0.3 BTC at 60000\n[Level[price=60000, quantity=0.2]]", run(project, "Example"));
         assertEquals("3 lots at 100 ticks", run(project, "Plain"));
+        assertEquals("1 at 98\norder 3 is triggered\n2 at 95\norder 1 has expired: EXPIRY_TIME\n0 open orders",
+            run(project, "Stops"));
 
-        final Path data = Files.createDirectory(folder.resolve("journal"));
+        final Path data = folder.resolve("journal");
         run(project, "Recovery", data.toString(), "alice sell 5 100", "alice sell 1 100.001", "bob buy 2 100");
         Files.writeString(data.resolve("journal"), "bob buy 3 1", StandardOpenOption.APPEND);
         assertEquals("FILLED\nDepth[bids=[], asks=[Level[price=100, quantity=2]]]",
