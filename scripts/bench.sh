@@ -6,9 +6,10 @@ run_bench() { # a JVM tuned for speed: both compilers, a fixed heap with large p
   build >&2
   local main=io.bourse.benchmarks.Bench heap=(-Xms3g -Xmx3g -Xmn1500m)
   # Books are compared with the default inlining of the JVM, the whole exchange with the limits of jvm.options.
-  [[ "${1:-}" =~ ^(cluster|pauses|failover)$ ]] || JVM_FLAGS+=(-XX:FreqInlineSize=325 -XX:InlineSmallCode=2500)
+  [[ "${1:-}" =~ ^(cluster|interfaces|pauses|failover)$ ]] || JVM_FLAGS+=(-XX:FreqInlineSize=325 -XX:InlineSmallCode=2500)
   case "${1:-}" in
     cluster) heap=(-Xmx256m) ;;
+    interfaces) heap=(-Xms512m -Xmx512m "-Dbourse.root=$ROOT") ;;
     pauses | failover) heap=(-Xms256m -Xmx256m -Xmn16m "-Dbourse.root=$ROOT") ;; # its own collections must be short
     jmh)
       shift

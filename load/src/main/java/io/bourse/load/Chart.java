@@ -84,6 +84,17 @@ public final class Chart {
         return this;
     }
 
+    /** Draws a bar at each whole number from 0, with its value above it. */
+    public Chart bars(final int count, final IntToDoubleFunction values) {
+        for (int i = 0; i < count; i++) {
+            final double top = y(values.applyAsDouble(i));
+            add("<rect x='%.1f' y='%.1f' width='%.1f' height='%.1f' fill='%s'/>", x(i - 0.3), top, x(i + 0.3) - x(i - 0.3),
+                BOTTOM - top, COLOURS.getFirst());
+            text(x(i), top - 4, "text-anchor='middle'", String.format(Locale.ROOT, "%.2f", values.applyAsDouble(i)));
+        }
+        return this;
+    }
+
     /** Shades a range of the horizontal axis in red. Neighbouring labels are on different rows. */
     public void band(final double from, final double to, final String label) {
         add("<rect x='%.1f' y='%d' width='%.1f' height='%d' fill='red' opacity='0.2'/>", x(from), TOP,

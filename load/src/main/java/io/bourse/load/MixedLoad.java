@@ -35,12 +35,15 @@ public final class MixedLoad implements AutoCloseable {
 
     /** A protocol with its mix of requests. */
     public enum Flow {
-        SIGNED_REST(1), BINARY_ORDERS(4), BINARY_MAKERS(4), FIX(1);
+        SIGNED_REST(OrderProtocol.SIGNED_REST, 1), BINARY_ORDERS(OrderProtocol.BINARY, 4), BINARY_MAKERS(OrderProtocol.BINARY, 4),
+        FIX(OrderProtocol.FIX, 1);
 
+        private final OrderProtocol protocol;
         /** Binary requests take far less processor time, so their flows send more of them. */
         private final int factor;
 
-        Flow(final int factor) {
+        Flow(final OrderProtocol protocol, final int factor) {
+            this.protocol = protocol;
             this.factor = factor;
         }
     }
@@ -93,7 +96,7 @@ public final class MixedLoad implements AutoCloseable {
         try {
             for (final Flow flow : flows) {
                 final RestClient[] users = Stream.generate(newUser).limit(USERS_PER_FLOW).toArray(RestClient[]::new);
-                final LoadClient client = connect(flow, market, users);
+                final LoadClient client = flow.protocol.connect(market, users, WINDOWS.getLast());
                 clients.add(client);
                 senders.add(new Sender(flow, new LoadGenerator(client, mix(flow, market))));
             }
@@ -127,14 +130,6 @@ public final class MixedLoad implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.closeAll(clients.reversed());
-    }
-
-    private static LoadClient connect(final Flow flow, final LoadMarket market, final RestClient[] users) throws IOException {
-        return switch (flow) {
-            case SIGNED_REST -> new RestLoadClient(market, users, WINDOWS.getLast(), true);
-            case BINARY_ORDERS, BINARY_MAKERS -> new BinaryLoadClient(market, users);
-            case FIX -> new FixLoadClient(market, users);
-        };
     }
 
     private static RequestMix mix(final Flow flow, final LoadMarket market) {

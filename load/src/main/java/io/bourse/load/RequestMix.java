@@ -6,5 +6,6 @@ public interface RequestMix {
     void next(LoadRequest request);
 
     /** Records a new order that rests in the book, and that later requests may change. */
-    void onResting(int account, long orderId);
+    default void onResting(final int account, final long orderId) {
+    }
 }

@@ -1,63 +1,85 @@
 package io.bourse.load;
 
-import io.bourse.client.Instrument;
-import io.bourse.client.rest.RestClient;
-import tools.jackson.databind.JsonNode;
-
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Sends load through REST, with one connection per pending request. Unsigned requests name the user, which only an
- * exchange on the loopback address accepts. The sending thread serves all sockets: the threads of an HTTP client library
- * compete with the exchange for the processors, which made the measured latency on two cores half as high again.
+ * Sends load through HTTP, with one connection per pending request. The sending thread serves all sockets: the threads of an HTTP
+ * client library compete with the exchange for the processors, which made the measured latency on two cores half as high again.
  */
 public final class RestLoadClient extends SocketLoadClient {
-    private static final int RESPONSE_LENGTH_MAX = 16 * 1024;
+    /** It holds the response to any order. Longer responses are only counted. */
+    private static final int BUFFER_LENGTH = 32 * 1024;
+    private static final int HEADERS_LENGTH_MAX = 1_024;
     private static final String END_OF_HEADERS = "\r\n\r\n";
     private static final String LENGTH = "content-length: ";
     private static final int STATUS_OFFSET = "HTTP/1.1 ".length();
 
     private final Deque<HttpConnection> idle = new ArrayDeque<>();
     private final URI url;
-    private final Instrument instrument;
-    private final RestClient[] users;
-    private final boolean isSigned;
+    private final RestRequests requests;
     private final int connectionsMax;
 
     private final class HttpConnection implements Connection {
-        private final ByteBuffer received = ByteBuffer.allocate(RESPONSE_LENGTH_MAX);
+        private final ByteBuffer received = ByteBuffer.allocate(BUFFER_LENGTH);
         private final SocketChannel channel = connect(url, this);
         private long requestId;
         private boolean isNewOrder;
+        private boolean isAccepted;
+        /** 0 until the headers have arrived. */
+        private int bodyOffset;
+        private int missingLength;
 
         @Override
         public void read() throws IOException {
-            final String text = receive(channel, received);
-            final int body = text.indexOf(END_OF_HEADERS) + END_OF_HEADERS.length();
-            final int length = text.indexOf(LENGTH) + LENGTH.length();
-            if (body < END_OF_HEADERS.length() ||
-                text.length() < body + Integer.parseInt(text.substring(length, text.indexOf('\r', length)))) {
+            missingLength -= fill(channel, received);
+            if (bodyOffset == 0 && !readHeaders()) {
                 return;
             }
-            received.clear();
-            idle.push(this);
-            final boolean isAccepted = text.charAt(STATUS_OFFSET) == '2';
-            listener.onResponse(requestId, isAccepted, isAccepted && isNewOrder ? restingOrderId(text.substring(body)) : 0);
+            final int length = received.position() - bodyOffset;
+            if (!isNewOrder || missingLength == 0) {
+                received.clear();
+            }
+            if (missingLength == 0) {
+                final long orderId = isAccepted && isNewOrder ? requests.restingOrderId(text(bodyOffset, length)) : 0;
+                bodyOffset = 0;
+                idle.push(this);
+                listener.onResponse(requestId, isAccepted, orderId);
+            }
+        }
+
+        private boolean readHeaders() {
+            final String text = text(0, Math.min(received.position(), HEADERS_LENGTH_MAX));
+            final int end = text.indexOf(END_OF_HEADERS);
+            if (end >= 0) {
+                final int length = text.indexOf(LENGTH) + LENGTH.length();
+                bodyOffset = end + END_OF_HEADERS.length();
+                missingLength += bodyOffset + Integer.parseInt(text, length, text.indexOf('\r', length), 10);
+                isAccepted = text.charAt(STATUS_OFFSET) == '2';
+            }
+            return end >= 0;
+        }
+
+        private String text(final int offset, final int length) {
+            return new String(received.array(), offset, length, StandardCharsets.ISO_8859_1);
         }
     }
 
-    public RestLoadClient(final LoadMarket market, final RestClient[] users, final int connectionsMax, final boolean isSigned)
-        throws IOException {
-        url = URI.create(market.exchange().httpUrl());
-        instrument = market.instrument();
-        this.users = users;
-        this.isSigned = isSigned;
+    /** Connects to a server such as {@code http://127.0.0.1:8080} when the requests need it. */
+    public RestLoadClient(final String url, final RestRequests requests, final int connectionsMax) throws IOException {
+        this.url = URI.create(url);
+        this.requests = requests;
         this.connectionsMax = connectionsMax;
+    }
+
+    /** The request line and the header that every request needs. */
+    public static String head(final String method, final String target) {
+        return method + " " + target + " HTTP/1.1\r\nHost: localhost\r\n";
     }
 
     @Override
@@ -67,36 +89,8 @@ public final class RestLoadClient extends SocketLoadClient {
         }
         final HttpConnection connection = idle.isEmpty() ? new HttpConnection() : idle.pop();
         connection.requestId = requestId;
-        connection.isNewOrder = request.orderId == 0;
-        write(connection.channel, message(request, requestId));
+        connection.isNewOrder = request.kind == LoadRequest.Kind.NEW_ORDER;
+        write(connection.channel, requests.message(request, requestId));
         return true;
-    }
-
-    private String message(final LoadRequest request, final long requestId) {
-        final RestClient user = users[request.account];
-        final String method = request.orderId == 0 ? "POST" : "DELETE";
-        // The user_id of a signed request is ignored. Here it gives equal orders of one millisecond different signatures.
-        final String body = "{\"user_id\":\"" + (isSigned ? Long.toString(requestId) : user.userId()) + "\"," +
-            (request.orderId == 0 ? terms(request) : "\"order_id\":\"" + request.orderId + "\"}");
-        return method + " /api/v1/order HTTP/1.1\r\nHost: " + url.getAuthority() + (isSigned ? sign(user, method, body) : "") +
-            "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + END_OF_HEADERS + body;
-    }
-
-    private static String sign(final RestClient user, final String method, final String body) {
-        final long nowMs = System.currentTimeMillis();
-        return "\r\nX-API-KEY: " + user.apiKey() + "\r\nX-TIMESTAMP: " + nowMs + "\r\nX-SIGNATURE: " +
-            RestClient.sign(user.apiSecret(), nowMs + "\n" + method + "\n/api/v1/order\n" + body);
-    }
-
-    private String terms(final LoadRequest request) {
-        return "\"market\":\"" + instrument.symbol() + "\",\"side\":\"" + request.side + "\",\"time_in_force\":\"" +
-            (request.isImmediate ? "IOC" : "GTC") + "\",\"price\":\"" + instrument.priceText(request.priceTicks) +
-            "\",\"quantity\":\"" + instrument.quantityText(request.quantityLots) + "\"}";
-    }
-
-    private static long restingOrderId(final String body) throws IOException {
-        final JsonNode json = RestClient.JSON.readTree(body);
-        final String status = json.path("order_status").asString();
-        return status.equals("NEW") || status.equals("PARTIALLY_FILLED") ? json.path("order_id").asLong() : 0;
     }
 }

@@ -26,16 +26,18 @@ import static io.bourse.config.ClusterOptions.requireRange;
     description = "Send generated orders at a steady rate, and measure latency from each request's scheduled send time.")
 final class RunCommand extends ExchangeCommand {
     /** Interfaces of the exchange. */
-    private enum ClientKind { REST, BINARY, FIX, CLUSTER }
+    private enum ClientKind { REST, BINANCE, WEBSOCKET, BINARY, FIX, CLUSTER }
 
     private static final int RATE_MAX = 1_000_000;
     private static final int ACCOUNTS_MAX = 10_000;
     private static final int CONNECTIONS = 256;
+    private static final int PENDING_MAX = 8_192;
     private static final double US_PER_MS = 1_000.0;
 
-    @Option(names = "--protocol", paramLabel = "rest|binary|fix|cluster", defaultValue = "cluster",
-        description = "rest: HTTP requests to the first gateway; binary, fix: its binary protocol or FIX, a connection for each "
-            + "account; cluster: messages straight to the leader. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--protocol", paramLabel = "rest|binance|websocket|binary|fix|cluster", defaultValue = "cluster",
+        description = "rest, binance, websocket: /api/v1, /api/v3 or /ws-api/v3 of the first gateway; binary, fix: its binary "
+            + "protocol or FIX, a connection for each account; cluster: messages straight to the leader. "
+            + "Default: ${DEFAULT-VALUE}")
     private ClientKind protocol;
 
     @Option(names = "--signed", description = "Sign the requests of --protocol rest, instead of naming demo users.")
@@ -46,7 +48,7 @@ final class RunCommand extends ExchangeCommand {
     private int rate;
 
     @Option(names = "--pending", paramLabel = "N", defaultValue = "0",
-        description = "Keep this many requests in flight, up to " + CONNECTIONS + ", instead of sending at a rate. "
+        description = "Keep this many requests in flight, up to " + PENDING_MAX + ", instead of sending at a rate. "
             + "REST has a connection for each.")
     private int pending;
 
@@ -88,16 +90,15 @@ final class RunCommand extends ExchangeCommand {
             new OrderMix(mix.getOrDefault("rest", 0), mix.getOrDefault("take", 0), accounts,
                 traded.middleTicks(), traded.unitLots(), System.nanoTime());
         print(switch (protocol) {
-            case REST -> measure(new RestLoadClient(traded, traded.newUsers(accounts), CONNECTIONS, isSigned), orders);
-            case BINARY -> measure(new BinaryLoadClient(traded, traded.newUsers(accounts)), orders);
-            case FIX -> measure(new FixLoadClient(traded, traded.newUsers(accounts)), orders);
+            case REST -> measure(isSigned ? OrderProtocol.SIGNED_REST : OrderProtocol.UNSIGNED_REST, traded, orders);
+            case BINANCE, WEBSOCKET, BINARY, FIX -> measure(OrderProtocol.valueOf(protocol.name()), traded, orders);
             case CLUSTER -> measureMembers(traded.exchange(), traded.instrument(), orders);
         });
     }
 
     private void requireSane() {
         requireRange("--rate", rate, 1, RATE_MAX, "");
-        requireRange("--pending", pending, 0, CONNECTIONS, "");
+        requireRange("--pending", pending, 0, PENDING_MAX, "");
         requireRange("--duration", durationSeconds, 1, TimeUnit.DAYS.toSeconds(1), " seconds");
         requireRange("--accounts", accounts, 1, ACCOUNTS_MAX, "");
         if (warmUpSeconds < 0) {
@@ -122,6 +123,11 @@ final class RunCommand extends ExchangeCommand {
             return measure(new ClusterLoadClient(aeron, exchange.cluster(), GATEWAY_ID, exchange.key(GATEWAY_ID),
                 new int[] {instrument.instrumentId()}, accountIds), orders);
         }
+    }
+
+    private LoadResult measure(final OrderProtocol gateway, final LoadMarket traded, final RequestMix orders)
+        throws IOException, InterruptedException {
+        return measure(gateway.connect(traded, traded.newUsers(accounts), Math.max(CONNECTIONS, pending)), orders);
     }
 
     private LoadResult measure(final LoadClient client, final RequestMix orders) {

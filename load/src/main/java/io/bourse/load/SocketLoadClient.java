@@ -22,6 +22,8 @@ import java.util.function.Consumer;
  */
 abstract class SocketLoadClient implements LoadClient {
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    /** A gateway allows an address 100 connections, so further ones come from the next loopback address. */
+    private static final int HTTP_CONNECTIONS_PER_ADDRESS = 90;
     private static final long MILLISECOND_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     final Selector selector = Selector.open();
@@ -50,7 +52,12 @@ abstract class SocketLoadClient implements LoadClient {
 
     SocketChannel connect(final URI address, final Connection connection) {
         try {
-            final SocketChannel channel = SocketChannel.open(new InetSocketAddress(address.getHost(), address.getPort()));
+            final SocketChannel channel = SocketChannel.open();
+            final int addressIndex = selector.keys().size() / HTTP_CONNECTIONS_PER_ADDRESS;
+            if (addressIndex > 0 && address.getScheme().equals("http")) {
+                channel.bind(new InetSocketAddress("127.0.0." + (1 + addressIndex), 0));
+            }
+            channel.connect(new InetSocketAddress(address.getHost(), address.getPort()));
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false).register(selector,
                 SelectionKey.OP_READ, connection);
             return channel;
@@ -71,7 +78,10 @@ abstract class SocketLoadClient implements LoadClient {
     }
 
     static void write(final SocketChannel channel, final String text) {
-        final ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+        write(channel, ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    static void write(final SocketChannel channel, final ByteBuffer bytes) {
         try {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
@@ -83,10 +93,17 @@ abstract class SocketLoadClient implements LoadClient {
 
     /** Adds what has arrived to a buffer, and returns all that is in it. */
     static String receive(final SocketChannel channel, final ByteBuffer buffer) throws IOException {
-        if (channel.read(buffer) < 0) {
+        fill(channel, buffer);
+        return new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
+    }
+
+    /** Adds what has arrived to a buffer, and returns its length. */
+    static int fill(final SocketChannel channel, final ByteBuffer buffer) throws IOException {
+        final int length = channel.read(buffer);
+        if (length < 0) {
             throw new IOException("it has closed a connection");
         }
-        return new String(buffer.array(), 0, buffer.position(), StandardCharsets.ISO_8859_1);
+        return length;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.benchmarks.failover.FailoverCommand;
+import io.bourse.benchmarks.interfaces.InterfacesCommand;
 import io.bourse.benchmarks.makers.MakersCommand;
 import io.bourse.benchmarks.pauses.PausesCommand;
 import io.bourse.client.orderflow.OrderFlowException;
@@ -20,7 +21,7 @@ import java.util.Objects;
     description = "Benchmarks the exchange and its order book against other implementations.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ClusterCommand.class, WorkloadCommand.class, GenerateCommand.class, GrowthCommand.class, CapacityCommand.class,
-        HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, PerpetualsCommand.class, PausesCommand.class,
+        HistoryCommand.class, InterfacesCommand.class, WalletCommand.class, PerpetualsCommand.class, PausesCommand.class,
         FailoverCommand.class, MakersCommand.class, LongCommandsCommand.class, EmbeddedCommand.class, HelpCommand.class})
 public final class Bench implements Runnable {
     @Spec
@@ -43,7 +44,7 @@ public final class Bench implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: cluster, workload, generate, growth, "
-            + "capacity, history, websocket, wallet, perpetuals, pauses, failover, makers, embedded or commands");
+            + "capacity, history, interfaces, wallet, perpetuals, pauses, failover, makers, embedded or commands");
     }
 
     private static int report(final Exception failure, final CommandLine command) throws Exception {

@@ -13,14 +13,11 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 
 /** {@code ./bourse bench cluster}: compares the exchange with a bare Aeron Cluster. */
 @Command(
@@ -28,8 +25,6 @@ import java.util.function.BiConsumer;
     description = "Measures the exchange and a bare Aeron Cluster alternately, with the same settings: maximum rate, latency, " +
         "CPU time. Run it on an idle machine.")
 final class ClusterCommand implements Callable<Integer> {
-    private static final int REST_WARM_UP_SECONDS = 15;
-
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5",
         description = "Runs per subject; medians are reported. Default: ${DEFAULT-VALUE}")
     private int runs;
@@ -55,7 +50,7 @@ final class ClusterCommand implements Callable<Integer> {
     private String durability;
 
     @Option(names = "--subjects", split = ",", paramLabel = "NAME", defaultValue = "echo,members,everything,binary,pipelined",
-        description = "What to measure; there are also live, wide, passive, makers, ten_makers, loops, release, " +
+        description = "What to measure; there are also live, wide, passive, makers, ten_makers, loops, " +
             "spinning_echo and spinning. Default: ${DEFAULT-VALUE}")
     private List<ClusterSubject> subjects;
 
@@ -68,14 +63,6 @@ final class ClusterCommand implements Callable<Integer> {
     @Option(names = "--no-cache", description = "Run without the startup cache, like the first start after a build.")
     private boolean isUncached;
 
-    @Option(names = "--release", paramLabel = "DIR",
-        description = "A built source tree for the subject release. No subject then uses the startup cache.")
-    private Path release;
-
-    @Option(names = "--together", description = "Keep release and one other subject running, and let them take its load in " +
-        "turns. Each run is then one turn of both, so a change in the speed of the host affects them alike.")
-    private boolean isTogether;
-
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
@@ -85,14 +72,7 @@ final class ClusterCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         final PrintWriter out = spec.commandLine().getOut();
         final PrintWriter progress = isJson ? spec.commandLine().getErr() : out;
-        if (subjects.contains(ClusterSubject.RELEASE) != (release != null)) {
-            throw new BenchException("the subject release and the option --release need each other");
-        }
-        if (isTogether) {
-            subjects = subjects.stream().distinct().sorted(Comparator.comparing(ClusterSubject.RELEASE::equals)).toList();
-            requirePair();
-        }
-        if (!isUncached && release == null) {
+        if (!isUncached) {
             progress.println("making the startup cache");
             final Path cache = Files.createTempFile("bourse-bench-", ".aot");
             cache.toFile().deleteOnExit();
@@ -101,15 +81,13 @@ final class ClusterCommand implements Callable<Integer> {
             jvmOptions = List.of("-XX:AOTCache=" + cache.toRealPath(), "-Xlog:aot=off", "-Xlog:cds=off");
         }
         final Map<ClusterSubject, List<Results>> all = new EnumMap<>(ClusterSubject.class);
-        final BiConsumer<ClusterSubject, Results> collector = (subject, measured) -> {
-            all.computeIfAbsent(subject, key -> new ArrayList<>()).add(measured);
-            progress.printf("run %d of %d: %-13s %,8.0f messages/s, %.1f us of CPU each%n", all.get(subject).size(), runs,
-                subject.text(), measured.figures().get(Figure.RATE), measured.figures().get(Figure.CPU));
-        };
-        if (isTogether) {
-            measureTogether(collector);
-        } else {
-            measureApart(collector);
+        for (int run = 1; run <= runs; run++) {
+            for (final ClusterSubject subject : subjects) {
+                final Results measured = measure(subject);
+                all.computeIfAbsent(subject, key -> new ArrayList<>()).add(measured);
+                progress.printf("run %d of %d: %-13s %,8.0f messages/s, %.1f us of CPU each%n", run, runs, subject.text(),
+                    measured.figures().get(Figure.RATE), measured.figures().get(Figure.CPU));
+            }
         }
         if (isJson) {
             out.println(new ClusterReport(all).json());
@@ -122,26 +100,8 @@ final class ClusterCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void requirePair() {
-        if (subjects.size() != 2 || subjects.getLast() != ClusterSubject.RELEASE || !subjects.getFirst().isBinary()) {
-            throw new BenchException("--together needs a subject of the binary protocol and release, such as --subjects " +
-                "binary,release");
-        }
-        if (sustainSeconds > 0) {
-            throw new BenchException("--sustain is not possible with --together");
-        }
-    }
-
-    private void measureApart(final BiConsumer<ClusterSubject, Results> collector) throws IOException, InterruptedException {
-        for (int run = 0; run < runs; run++) {
-            for (final ClusterSubject subject : subjects) {
-                collector.accept(subject, measure(subject));
-            }
-        }
-    }
-
     private Results measure(final ClusterSubject subject) throws IOException, InterruptedException {
-        try (RunningSubject running = new RunningSubject(subject, subject)) {
+        try (RunningSubject running = new RunningSubject(subject)) {
             final ClusterMeasurement measurement = start(running);
             if (subject == ClusterSubject.BINARY) {
                 measurement.cold();
@@ -157,40 +117,12 @@ final class ClusterCommand implements Callable<Integer> {
             if (sustainSeconds > 0 && subject.hasPersistence()) {
                 measurement.sustained(TimeUnit.SECONDS.toNanos(sustainSeconds));
             }
-            if (subject == ClusterSubject.BINARY) {
-                measurement.signedRest(running.changeToRest(),
-                    TimeUnit.SECONDS.toNanos(Math.min(warmUpSeconds, REST_WARM_UP_SECONDS)));
-            }
             return measurement.results();
         }
     }
 
-    private void measureTogether(final BiConsumer<ClusterSubject, Results> collector) throws IOException, InterruptedException {
-        try (RunningSubject own = new RunningSubject(subjects.getFirst(), subjects.getFirst());
-            RunningSubject other = new RunningSubject(ClusterSubject.RELEASE, subjects.getFirst())) {
-            final Map<RunningSubject, ClusterMeasurement> pair = new LinkedHashMap<>();
-            for (final RunningSubject running : List.of(own, other)) {
-                pair.put(running, start(running));
-                pair.get(running).warmUp(TimeUnit.SECONDS.toNanos(warmUpSeconds));
-                running.idle();
-            }
-            for (int run = 0; run < runs; run++) {
-                for (final RunningSubject running : pair.keySet()) {
-                    running.resume();
-                    final ClusterMeasurement measurement = pair.get(running);
-                    measurement.highest();
-                    measurement.latency();
-                    measurement.fastLatency();
-                    measurement.settle();
-                    running.idle();
-                    collector.accept(running.subject(), measurement.results());
-                }
-            }
-        }
-    }
-
     private ClusterMeasurement start(final RunningSubject running) throws IOException, InterruptedException {
-        final ClusterProcesses processes = ClusterProcesses.start(running.subject(), durability, jvmOptions, release);
+        final ClusterProcesses processes = ClusterProcesses.start(running.subject(), durability, jvmOptions);
         final LoadGenerator load = running.connect(processes);
         return new ClusterMeasurement(running, processes, load, window, TimeUnit.SECONDS.toNanos(seconds));
     }

@@ -1,8 +1,6 @@
 package io.bourse.benchmarks;
 
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
-import io.bourse.client.rest.EventFeedClient;
-import io.bourse.client.rest.RestClient;
 import io.bourse.load.ExchangeAddress;
 import io.bourse.load.LoadException;
 import io.bourse.load.LoadGenerator;
@@ -14,7 +12,6 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -150,8 +147,6 @@ final class ClusterMeasurement {
         final Usage before = usage();
         final LoadResult fast = load.atRate(FAST_RATE, durationNs);
         figures.put(Figure.FAST_IDLE, usage().idlePercentSince(before));
-        figures.remove(Figure.FAST_P50);
-        figures.remove(Figure.FAST_P99);
         // Otherwise the latencies are those of a growing queue.
         if (fast.isRateReached()) {
             figures.put(Figure.FAST_P50, fast.percentileUs(50));
@@ -162,8 +157,6 @@ final class ClusterMeasurement {
     /** Sends at the highest rate while both consumers are stopped, and then lets each catch up alone. */
     void backlog() throws IOException {
         settle();
-        final RestClient operator = processes.operator();
-        final RestClient.Response feedEnd = operator.get("/api/v1/admin/events?cursor=now");
         final LoadResult made;
         processes.signal("persistence", "STOP");
         processes.signal("market-data", "STOP");
@@ -179,29 +172,6 @@ final class ClusterMeasurement {
         }
         figures.put(Figure.BACKLOG_RATIO,
             Math.min(figures.get(Figure.MARKET_DATA_RATE), figures.get(Figure.PERSISTENCE_RATE)) / made.rate());
-        // An earlier release has no feed.
-        if (feedEnd.isOk()) {
-            readFeed(new EventFeedClient(List.of(operator), List.of(), Duration.ofNanos(CATCH_UP_TIMEOUT_NS)),
-                feedEnd.text("cursor"), made);
-        }
-    }
-
-    /** Reads and parses all events of the backlog. */
-    private void readFeed(final EventFeedClient feed, final String cursor, final LoadResult made) throws IOException {
-        settle();
-        final long startNs = System.nanoTime();
-        EventFeedClient.Page page = new EventFeedClient.Page(List.of(), cursor, false);
-        while (!page.isCurrent()) {
-            load.keepAlive();
-            try {
-                page = feed.read(page.cursor(), Duration.ZERO);
-            } catch (final InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-                throw new BenchException("the benchmark was interrupted");
-            }
-        }
-        figures.put(Figure.FEED_RATE, made.answered() * 1e9 / (System.nanoTime() - startNs));
-        figures.put(Figure.FEED_RATIO, figures.get(Figure.FEED_RATE) / figures.get(Figure.STORED_RATE));
     }
 
     /** The first quarter is not timed, because a consumer that was stopped has to connect again. */
@@ -247,12 +217,6 @@ final class ClusterMeasurement {
         figures.put(Figure.SUSTAINED_RATE, answered * 1e9 / (System.nanoTime() - startNs));
         figures.put(Figure.SUSTAINED_IDLE, usage().idlePercentSince(before));
         figures.put(Figure.SUSTAINED_LAG, lagNsMax / 1e6);
-    }
-
-    /** To be called after {@link #quietLatency}. */
-    void signedRest(final LoadGenerator rest, final long warmUpNs) {
-        rest.atRate(SLOW_RATE, warmUpNs);
-        figures.put(Figure.SIGNED_REST, rest.atRate(QUIET_RATE, durationNs).percentileUs(50) / figures.get(Figure.QUIET_P50));
     }
 
     /** The members are faster than PostgreSQL. Short steps keep the backlog small. */

@@ -26,8 +26,6 @@ final class ClusterProcesses implements AutoCloseable {
 
     private static final int HTTP_PORT = 18_080;
     private static final int PORT_BASE = 19_000;
-    /** The other build has ports of its own, so that it can run at the same time. */
-    private static final int RELEASE_PORT_OFFSET = 2_000;
     private static final String HOST = "127.0.0.1";
     private static final int READY_TIMEOUT_SECONDS = 200;
     private static final int STOP_TIMEOUT_SECONDS = 10;
@@ -41,15 +39,13 @@ final class ClusterProcesses implements AutoCloseable {
     private final String durability;
     private final Path folder;
     private final List<String> jvmOptions;
-    private final Path release;
 
     private ClusterProcesses(final ClusterSubject subject, final String durability, final Path folder,
-        final List<String> jvmOptions, final Path release) {
+        final List<String> jvmOptions) {
         this.subject = subject;
         this.durability = durability;
         this.folder = folder;
         this.jvmOptions = jvmOptions;
-        this.release = release;
     }
 
     /**
@@ -57,10 +53,10 @@ final class ClusterProcesses implements AutoCloseable {
      *
      * @throws BenchException if a process does not start
      */
-    static ClusterProcesses start(final ClusterSubject subject, final String durability, final List<String> jvmOptions,
-        final Path release) throws IOException {
+    static ClusterProcesses start(final ClusterSubject subject, final String durability, final List<String> jvmOptions)
+        throws IOException {
         final ClusterProcesses started = new ClusterProcesses(subject, durability, Files.createTempDirectory("bourse-bench-"),
-            jvmOptions, release);
+            jvmOptions);
         Runtime.getRuntime().addShutdownHook(started.stopAtExit);
         try {
             started.start();
@@ -72,17 +68,11 @@ final class ClusterProcesses implements AutoCloseable {
     }
 
     ClusterEndpoints endpoints() {
-        return new ClusterEndpoints(Collections.nCopies(subject.memberCount(), HOST), port(PORT_BASE));
-    }
-
-    RestClient operator() throws IOException {
-        final JsonNode key = RestClient.JSON.readTree(data().resolve("demo-credentials.json").toFile()).path("operator");
-        return RestClient.signed("http://" + HOST + ":" + port(HTTP_PORT), "", key.path("api_key").asString(),
-            key.path("api_secret").asString());
+        return new ClusterEndpoints(Collections.nCopies(subject.memberCount(), HOST), PORT_BASE);
     }
 
     JsonNode health() {
-        return RestClient.anonymous("http://" + HOST + ":" + port(HTTP_PORT)).get("/api/v1/health").json();
+        return RestClient.anonymous("http://" + HOST + ":" + HTTP_PORT).get("/api/v1/health").json();
     }
 
     /** A member has a child process only while it writes a snapshot. */
@@ -143,7 +133,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     private void start() throws IOException {
         if (subject.hasGateway()) {
-            cluster("up", "--no-demo", "--http-port=" + port(HTTP_PORT), "--cluster-port-base=" + port(PORT_BASE),
+            cluster("up", "--no-demo", "--http-port=" + HTTP_PORT, "--cluster-port-base=" + PORT_BASE,
                 "--durability", durability, "--members", Integer.toString(subject.memberCount()));
             if (subject.isSpinning()) {
                 restartWith("member-0", "--cores=0");
@@ -174,10 +164,6 @@ final class ClusterProcesses implements AutoCloseable {
             processes.put(name, launch(name, subject.isEcho() ? "io.bourse.node.EchoMember" : "io.bourse.node.ClusterNode",
                 arguments).toHandle());
         }
-    }
-
-    private int port(final int usual) {
-        return subject == ClusterSubject.RELEASE ? usual + RELEASE_PORT_OFFSET : usual;
     }
 
     private void restartWith(final String role, final String option) throws IOException {
@@ -220,10 +206,6 @@ final class ClusterProcesses implements AutoCloseable {
         final List<String> command = JvmCommand.common();
         command.addAll(jvmOptions);
         command.addAll(JvmCommand.member("3g"));
-        if (subject == ClusterSubject.RELEASE) {
-            // The last class path counts. The other build then starts its roles with its own options.
-            command.addAll(List.of("-cp", "%1$s/deploy/target/*:%1$s/deploy/target/lib/*".formatted(release.toAbsolutePath())));
-        }
         command.add(mainClass);
         command.addAll(arguments);
         try {

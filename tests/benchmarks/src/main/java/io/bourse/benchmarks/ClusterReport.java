@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** What {@code ./bourse bench cluster} prints: medians, and their ratios to the reference of each subject. */
 final class ClusterReport {
@@ -41,11 +40,6 @@ final class ClusterReport {
         runs.keySet().forEach(subject -> roles(subject).forEach((role, cpu) ->
             out.printf(Locale.ROOT, "%-15s%-17s%14.1f%15.2f  %-18s%14.1f%n", subject.text(), role, cpu.totalUs(),
                 relativeCpu(subject, role), cpu.busiestThread(), cpu.busiestUs())));
-        if (hasPair()) {
-            out.printf("%n%-48s%8s%8s%8s%n", partner().text() + " to release, within a run", "median", "lowest", "highest");
-            toRelease().forEach((title, ratio) ->
-                out.printf(Locale.ROOT, "%-48s%8.2f%8.2f%8.2f%n", title, ratio.median(), ratio.lowest(), ratio.highest()));
-        }
     }
 
     /** Draws the latencies of all runs of each subject. */
@@ -72,42 +66,7 @@ final class ClusterReport {
             final ObjectNode relative = figures.putObject("cpuToLoadGeneratorByRole");
             roles(subject).keySet().forEach(role -> relative.put(role, relativeCpu(subject, role)));
         }
-        if (hasPair()) {
-            report.set(partner().text() + "ToRelease", new ObjectMapper().valueToTree(toRelease()));
-        }
         return report;
-    }
-
-    private boolean hasPair() {
-        return runs.keySet().containsAll(List.of(partner(), ClusterSubject.RELEASE));
-    }
-
-    /** The subject that is compared with the release. */
-    private ClusterSubject partner() {
-        return runs.keySet().stream().filter(subject -> subject.isBinary() && subject != ClusterSubject.RELEASE).sorted()
-            .findFirst().orElse(ClusterSubject.BINARY);
-    }
-
-    private Map<String, Ratio> toRelease() {
-        final Map<String, Ratio> ratios = new LinkedHashMap<>();
-        ratios.put("rate until stored", toRelease(run -> run.figures().get(Figure.STORED_RATE)));
-        ratios.put("p50 at 1,000/s", toRelease(run -> run.figures().get(Figure.P50)));
-        ratios.put("p99 at 1,000/s", toRelease(run -> run.figures().getOrDefault(Figure.P99, Double.NaN)));
-        // A build that has not reached the rate counts as infinitely slow.
-        ratios.put("p50 at 10,000/s", toRelease(run -> run.figures().getOrDefault(Figure.FAST_P50, Double.POSITIVE_INFINITY)));
-        for (final String role : roles(partner()).keySet()) {
-            ratios.put("CPU of " + role, toRelease(run -> run.cpuByRole().get(role).totalUs()));
-            ratios.put("CPU of " + role + " to the load's", toRelease(run -> relativeCpu(run, role)));
-        }
-        return ratios;
-    }
-
-    private Ratio toRelease(final Function<Results, Double> figure) {
-        final List<Results> own = runs.get(partner());
-        final List<Results> other = runs.get(ClusterSubject.RELEASE);
-        final List<Double> sorted =
-            IntStream.range(0, own.size()).mapToObj(i -> figure.apply(own.get(i)) / figure.apply(other.get(i))).sorted().toList();
-        return new Ratio(sorted.get(sorted.size() / 2), sorted.getFirst(), sorted.getLast());
     }
 
     /** A role's processor time relative to the load generator's in the same window, which removes the speed of the host. */
@@ -151,8 +110,5 @@ final class ClusterReport {
     private double median(final ClusterSubject subject, final Function<Results, Double> figure) {
         return Median.of(
             runs.getOrDefault(subject, List.of()).stream().map(figure).filter(Objects::nonNull).mapToDouble(Double::doubleValue));
-    }
-
-    record Ratio(double median, double lowest, double highest) {
     }
 }

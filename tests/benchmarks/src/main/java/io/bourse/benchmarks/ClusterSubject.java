@@ -25,8 +25,6 @@ enum ClusterSubject {
     TEN_MAKERS,
     /** Like binary, with the four event loops of a gateway on a larger host. */
     LOOPS,
-    /** The exchange of another build, with the load of binary or of the subject that runs together with it. */
-    RELEASE,
     /** Everything, with 200 markets and 10,000 accounts instead of one and 100. */
     WIDE,
     /** An echo of one member, whose consensus thread spins. */
@@ -49,7 +47,7 @@ enum ClusterSubject {
 
     /** Whether the load goes through the gateway. */
     boolean isBinary() {
-        return EnumSet.of(BINARY, PIPELINED, PASSIVE, MAKERS, TEN_MAKERS, LOOPS, RELEASE, SPINNING).contains(this);
+        return EnumSet.of(BINARY, PIPELINED, PASSIVE, MAKERS, TEN_MAKERS, LOOPS, SPINNING).contains(this);
     }
 
     int memberCount() {

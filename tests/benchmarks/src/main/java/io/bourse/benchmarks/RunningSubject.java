@@ -19,13 +19,10 @@ import io.bourse.load.LoadMarket;
 import io.bourse.load.MakerMix;
 import io.bourse.load.OrderMix;
 import io.bourse.load.RequestMix;
-import io.bourse.load.RestLoadClient;
 import io.bourse.schema.InstrumentState;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** A subject of {@code bench cluster} with its markets, its accounts and the client that sends the load. */
@@ -34,22 +31,15 @@ final class RunningSubject implements AutoCloseable {
     private static final int LOAD_GATEWAY_ID = 902;
     private static final String SYMBOL = "LOADBASE_QUOTE";
     private static final long MIDDLE_TICKS = 10_000;
-    private static final int REST_ACCOUNTS = 20;
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_INTERVAL_MS = 200;
 
     private final ClusterSubject subject;
-    private final ClusterSubject flow;
     private ClusterProcesses processes;
     private AeronConnection aeron;
-    private LoadMarket traded;
     private LoadClient client;
-    private LoadGenerator load;
-    private ScheduledExecutorService heartbeats;
 
-    /** @param flow the subject whose requests and connections it gets */
-    RunningSubject(final ClusterSubject subject, final ClusterSubject flow) {
-        this.flow = flow;
+    RunningSubject(final ClusterSubject subject) {
         this.subject = subject;
     }
 
@@ -62,16 +52,15 @@ final class RunningSubject implements AutoCloseable {
         processes = started;
         aeron = AeronConnection.connect(null, processes.endpoints());
         final ClusterKey key = ClusterKey.readOrCreate(processes.keyFile());
-        final Market market = subject.isEcho() ? new Market(new int[0], new long[flow.accountCount()]) : openMarkets(key);
+        final Market market = subject.isEcho() ? new Market(new int[0], new long[subject.accountCount()]) : openMarkets(key);
         if (subject.isBinary()) {
-            traded = awaitMarket();
-            client = new BinaryLoadClient(traded, traded.newUsers(flow.accountCount()));
+            final LoadMarket traded = awaitMarket();
+            client = new BinaryLoadClient(traded, traded.newUsers(subject.accountCount()));
         } else {
             client = new ClusterLoadClient(aeron, processes.endpoints(), LOAD_GATEWAY_ID,
                 key.principal("gw-" + LOAD_GATEWAY_ID), market.instrumentIds(), market.accountIds());
         }
-        load = new LoadGenerator(client, mix(flow.accountCount()));
-        return load;
+        return new LoadGenerator(client, mix(subject.accountCount()));
     }
 
     /** The bytes of events that a member has recorded. */
@@ -81,34 +70,16 @@ final class RunningSubject implements AutoCloseable {
             .mapToLong(ClusterOperator.MemberResponse::eventPosition).max().orElseThrow();
     }
 
-    /** Replaces the binary client by one that signs REST requests. */
-    LoadGenerator changeToRest() throws IOException, InterruptedException {
-        client.close();
-        client = new RestLoadClient(traded, traded.newUsers(REST_ACCOUNTS), REST_ACCOUNTS, true);
-        load = new LoadGenerator(client, mix(REST_ACCOUNTS));
-        return load;
-    }
-
-    /** Keeps the connections open on another thread. Nothing else may use the load until {@link #resume}. */
-    void idle() {
-        heartbeats = Executors.newSingleThreadScheduledExecutor();
-        heartbeats.scheduleWithFixedDelay(load::keepAlive, 0, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
-    }
-
-    void resume() {
-        heartbeats.close();
-    }
-
     @Override
     public void close() {
-        CloseHelper.closeAll(heartbeats, client, aeron, processes);
+        CloseHelper.closeAll(client, aeron, processes);
     }
 
     private RequestMix mix(final int accountCount) {
-        if (flow == ClusterSubject.MAKERS || flow == ClusterSubject.TEN_MAKERS) {
+        if (subject == ClusterSubject.MAKERS || subject == ClusterSubject.TEN_MAKERS) {
             return new MakerMix(accountCount, MIDDLE_TICKS, 1, accountCount);
         }
-        return new OrderMix(50, flow == ClusterSubject.PASSIVE ? 1 : 10, accountCount, MIDDLE_TICKS, 1, accountCount);
+        return new OrderMix(50, subject == ClusterSubject.PASSIVE ? 1 : 10, accountCount, MIDDLE_TICKS, 1, accountCount);
     }
 
     private Market openMarkets(final ClusterKey key) {
@@ -124,7 +95,7 @@ final class RunningSubject implements AutoCloseable {
                     i == 0 ? SYMBOL : "LOAD" + i + "_QUOTE", base, quote, 100, 100_000_000, 1, 1_000_000, 1_000_000, 1,
                     Long.MAX_VALUE / 4, 200, 500, 0, InstrumentState.TRADING, PriceBand.NONE))).subjectId();
             }
-            return new Market(instrumentIds, LoadAccounts.open(requests, flow.accountCount(), base, quote));
+            return new Market(instrumentIds, LoadAccounts.open(requests, subject.accountCount(), base, quote));
         }
     }
 

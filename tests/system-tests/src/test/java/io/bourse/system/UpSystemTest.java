@@ -105,7 +105,7 @@ final class UpSystemTest {
     }
 
     private static void assertLoadRunsOverEveryProtocol(final ExchangeProcess exchange) {
-        for (final String door : List.of("cluster", "rest", "binary", "fix")) {
+        for (final String door : List.of("cluster", "rest", "binance", "websocket", "binary", "fix")) {
             final String output = exchange.command("load", "run", "--protocol", door, "--rate", "50", "--duration", "1",
                 "--warm-up", "0", "--accounts", "2", "--json").ok().output();
             assertTrue(output.contains("\"sent\":50,\"answered\":50"), output);

@@ -110,15 +110,9 @@ public final class FailoverCommand implements Callable<Integer> {
             ClusterOptions.requireRange("--runs", runs, 1, RUNS_MAX, "");
             ClusterOptions.requireRange("--rate", rate, RATE_MIN, RATE_MAX, "");
             ClusterOptions.requireRange("--warm-up", warmUpSeconds, 0, WARM_UP_SECONDS_MAX, " seconds");
+            MeasuredExchange.requireUsable(release, plot);
         } catch (final IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
-        }
-        if (release != null && !Files.isDirectory(release.resolve("deploy/target/lib"))) {
-            throw new ParameterException(spec.commandLine(), "--release " + release + " is not a built source tree; "
-                + "scripts/build-releases.sh VERSION builds one as target/releases/VERSION");
-        }
-        if (plot != null && !Files.isWritable(plot.toAbsolutePath().getParent())) {
-            throw new ParameterException(spec.commandLine(), "the folder of --plot " + plot + " is missing or not writable");
         }
     }
 }

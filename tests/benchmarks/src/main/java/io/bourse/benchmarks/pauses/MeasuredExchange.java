@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class MeasuredExchange implements AutoCloseable {
     private static final int MEMBERS = 3;
     private static final long TIMEOUT_MS = TimeUnit.HOURS.toMillis(1);
-    private static final long POLL_MS = 500;
+    private static final long POLL_MS = 100;
     private static final int LAST_LINES = 8;
     /** Below the ports of outgoing connections, which could take that of a gateway while it restarts. */
     private static final int HTTP_PORT = 18_080;
@@ -49,6 +49,17 @@ public final class MeasuredExchange implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(stopAtExit);
     }
 
+    /** Throws {@link IllegalArgumentException} unless the options --release and --plot are null or can be used. */
+    public static void requireUsable(final Path release, final Path plot) {
+        if (release != null && !Files.isDirectory(release.resolve("deploy/target/lib"))) {
+            throw new IllegalArgumentException("--release " + release + " is not a built source tree; "
+                + "scripts/build-releases.sh VERSION builds one as target/releases/VERSION");
+        }
+        if (plot != null && !Files.isWritable(plot.toAbsolutePath().getParent())) {
+            throw new IllegalArgumentException("the folder of --plot " + plot + " is missing or not writable");
+        }
+    }
+
     public void start(final int gateways) {
         run("cluster", "up", "--no-demo", "--http-port=" + httpPort, "--gateways=" + gateways);
     }
@@ -66,7 +77,7 @@ public final class MeasuredExchange implements AutoCloseable {
         return root.resolve("backup");
     }
 
-    String httpUrl() {
+    public String httpUrl() {
         return "http://127.0.0.1:" + httpPort;
     }
 

@@ -5,9 +5,7 @@ import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
 import io.bourse.deploy.config.DataFolder;
-import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoMarket;
-import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.process.Progress;
 import io.bourse.load.BinaryLoadClient;
 import io.bourse.load.LoadException;
@@ -18,11 +16,9 @@ import io.bourse.trading.BestPricesDecoder;
 import io.bourse.trading.BookDepth;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -65,18 +61,12 @@ final class PauseRun implements AutoCloseable {
         this.warmUpMs = warmUpMs;
         this.progress = progress;
         final Path data = exchange.folder().root();
-        final DemoSetup setup =
-            new DemoSetup(RestClient.anonymous(exchange.httpUrl()), DemoCredentials.open(exchange.folder().credentials()));
-        setup.listPerpetual(Map.of());
-        MeasuredExchange.await("the perpetual has an index", () -> reportIndex(setup));
-        background.scheduleWithFixedDelay(() -> reportIndex(setup), 0, 1, TimeUnit.SECONDS);
+        population = Population.of(exchange, background, progress);
         background.scheduleWithFixedDelay(
             () -> peakMemoryBytes.accumulateAndGet(exchange.memberMemoryBytes(), Math::max), 0, 1, TimeUnit.SECONDS);
-        exchange.awaitSettled();
 
         crowded = LoadMarket.of(data, Population.MARKET.symbol());
         subscriber = crowded.newUsers(1)[0];
-        population = new Population(crowded, LoadMarket.of(data, DemoMarket.PERPETUAL.symbol()).instrument(), progress);
         final LoadMarket timed = LoadMarket.of(data, DemoMarket.all().getFirst().symbol());
         final RestClient[] users = timed.newUsers(CONNECTIONS);
         population.growTo(accounts);
@@ -122,14 +112,6 @@ final class PauseRun implements AutoCloseable {
         generator.stop();
         background.close();
         client.close();
-    }
-
-    private static boolean reportIndex(final DemoSetup setup) {
-        try {
-            return setup.reportIndex(DemoMarket.PERPETUAL, DemoMarket.PERPETUAL.startTicks()).isOk();
-        } catch (final UncheckedIOException gatewayRestarts) {
-            return false;
-        }
     }
 
     private boolean hasResponses(final int slot) {

@@ -115,11 +115,9 @@ public final class PausesCommand implements Callable<Integer> {
             ClusterOptions.requireRange("--accounts", accounts, NEARLY_EMPTY, ACCOUNTS_MAX, "");
             ClusterOptions.requireRange("--runs", runs, 1, RUNS_MAX, "");
             ClusterOptions.requireRange("--warm-up", warmUpSeconds, 0, WARM_UP_SECONDS_MAX, " seconds");
+            MeasuredExchange.requireUsable(null, plot);
         } catch (final IllegalArgumentException wrong) {
             throw new ParameterException(spec.commandLine(), wrong.getMessage());
-        }
-        if (plot != null && !Files.isWritable(plot.toAbsolutePath().getParent())) {
-            throw new ParameterException(spec.commandLine(), "the folder of --plot " + plot + " is missing or not writable");
         }
     }
 }

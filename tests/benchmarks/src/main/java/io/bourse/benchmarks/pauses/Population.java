@@ -8,7 +8,10 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoMarket;
+import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.process.Progress;
 import io.bourse.load.LoadAccounts;
 import io.bourse.load.LoadMarket;
@@ -18,20 +21,23 @@ import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Fills an exchange. Each user has a name, a password, a balance and an open bid, and every tenth one has a position. */
-final class Population {
+public final class Population {
     /** The market of the bids. */
-    static final DemoMarket MARKET = DemoMarket.all().getLast();
+    public static final DemoMarket MARKET = DemoMarket.all().getLast();
 
     private static final int GATEWAY_ID = 60;
     /** The timed requests queue behind one batch at most. */
@@ -55,7 +61,21 @@ final class Population {
         this.progress = progress;
     }
 
-    void growTo(final int wantedCount) throws IOException, InterruptedException {
+    /** Lists the perpetual, and keeps its index fresh until the executor is closed. */
+    public static Population of(
+        final MeasuredExchange exchange, final ScheduledExecutorService background, final Progress progress)
+        throws IOException, InterruptedException {
+        final DemoSetup setup =
+            new DemoSetup(RestClient.anonymous(exchange.httpUrl()), DemoCredentials.open(exchange.folder().credentials()));
+        setup.listPerpetual(Map.of());
+        MeasuredExchange.await("the perpetual has an index", () -> reportIndex(setup));
+        background.scheduleWithFixedDelay(() -> reportIndex(setup), 0, 1, TimeUnit.SECONDS);
+        exchange.awaitSettled();
+        return new Population(LoadMarket.of(exchange.folder().root(), MARKET.symbol()),
+            LoadMarket.of(exchange.folder().root(), DemoMarket.PERPETUAL.symbol()).instrument(), progress);
+    }
+
+    public void growTo(final int wantedCount) throws IOException, InterruptedException {
         spot.exchange().asGateway(GATEWAY_ID, requests -> {
             while (userCount < wantedCount) {
                 add(requests, Math.min(BATCH_USERS, wantedCount - userCount));
@@ -65,6 +85,14 @@ final class Population {
             }
             return userCount;
         });
+    }
+
+    private static boolean reportIndex(final DemoSetup setup) {
+        try {
+            return setup.reportIndex(DemoMarket.PERPETUAL, DemoMarket.PERPETUAL.startTicks()).isOk();
+        } catch (final UncheckedIOException gatewayRestarts) {
+            return false;
+        }
     }
 
     private void add(final ClusterRequests requests, final int count) {

@@ -1,5 +1,6 @@
-package io.bourse.benchmarks;
+package io.bourse.benchmarks.interfaces;
 
+import io.bourse.load.LoadException;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.collections.LongLongConsumer;
@@ -50,11 +51,11 @@ final class BroadcastReaders implements AutoCloseable {
     }
 
     /** Messages per second to all readers together, while each reader receives every update. */
-    double highestRate(final int seconds) throws IOException {
+    double highestRate(final long durationNs) throws IOException {
         Arrays.fill(byteCounts, 0);
         final long startNs = System.nanoTime();
         long published = 0;
-        while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(seconds)) {
+        while (System.nanoTime() - startNs < durationNs) {
             for (final long end = slowest() + WINDOW; published < end; published++) {
                 server.publisher().accept(TRADE);
             }
@@ -65,10 +66,10 @@ final class BroadcastReaders implements AutoCloseable {
     }
 
     /** Times from the scheduled publication of each update to each reader, in ns. */
-    Histogram latencies(final int perSecond, final int seconds) throws IOException {
+    Histogram latencies(final int perSecond, final long durationNs) throws IOException {
         Arrays.fill(byteCounts, 0);
-        final long count = (long) perSecond * seconds;
         final long intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        final long count = durationNs / intervalNs;
         final long startNs = System.nanoTime();
         Thread.ofPlatform().daemon().start(() -> {
             for (long i = 0; i < count; i++) {
@@ -84,14 +85,14 @@ final class BroadcastReaders implements AutoCloseable {
     private void readUntil(final long count, final LongLongConsumer onMessage) throws IOException {
         while (slowest() < count) {
             if (selector.select(STALL_MS) == 0) {
-                throw new BenchException("a reader has received only " + slowest() + " of " + count + " updates");
+                throw new LoadException("a reader has received only " + slowest() + " of " + count + " updates");
             }
             for (final SelectionKey key : selector.selectedKeys()) {
                 final int reader = (Integer) key.attachment();
                 final long before = byteCounts[reader];
                 final int length = ((SocketChannel) key.channel()).read(received.clear());
                 if (length < 0 || !received.flip().equals(expected.slice((int) (before % FRAME.length), length))) {
-                    throw new BenchException("a reader was too slow for the server: lower --readers or --rate");
+                    throw new LoadException("a reader was too slow for the server");
                 }
                 byteCounts[reader] += length;
                 final long nowNs = System.nanoTime();

@@ -1,4 +1,4 @@
-package io.bourse.benchmarks;
+package io.bourse.benchmarks.interfaces;
 
 import io.bourse.client.Asset;
 import io.bourse.gateway.api.rest.NativeStreams;
@@ -44,7 +44,7 @@ import java.util.function.Consumer;
 record Broadcast(int port, Consumer<String> publisher) {
     static final String STREAM = "trade.SOL_USDC";
 
-    private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     /** The gateway's own servers, fed at the point where updates arrive from Redis. */
     static Broadcast gateway(final EventLoops loops) {

@@ -1,0 +1,12 @@
+package io.bourse.load;
+
+/** Writes generated requests as the HTTP messages of one API. */
+public interface RestRequests {
+    /** The whole HTTP message, in ASCII. */
+    String message(LoadRequest request, long requestId);
+
+    /** The id of a new order that rests in the book, by the body of its response; otherwise 0. */
+    default long restingOrderId(final String body) {
+        return 0;
+    }
+}
