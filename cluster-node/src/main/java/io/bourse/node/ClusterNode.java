@@ -308,7 +308,7 @@ public final class ClusterNode implements AutoCloseable {
         snapshotRegistry = new SnapshotRegistry(consensus, deferred);
         memory = new MemoryMonitor(contexts.name(), contexts.membersOnHost(), consensusClient);
         backgroundSnapshots = contexts.backgroundSnapshots(driver, snapshotRegistry, deferred, memory, this::isFollowing);
-        leadership = contexts.leadership(driver, consensus);
+        leadership = contexts.leadership(driver, consensus, guard::beginHandoverElection);
         consensusModule = ConsensusModule.launch(consensus.dutyCycleTracker(new DutyCycleTracker() {
             /** Aeron calls this on the thread of the consensus module, before each of its duty cycles. */
             @Override
@@ -365,7 +365,8 @@ public final class ClusterNode implements AutoCloseable {
             // A consumer may disconnect before its last requests are read.
             final boolean isNoise = error instanceof ArchiveEvent && CONSUMER_LEFT.matcher(error.getMessage()).find();
             // Aeron warns of the end of the log, which a handover intends.
-            final boolean isIntended = leadership != null && leadership.isHandingOver() && error.getMessage().contains(LOG_ENDED);
+            final boolean isIntended = error.getMessage().contains(ConsensusGuard.HANDOVER_REASON) ||
+                leadership != null && leadership.isHandingOver() && error.getMessage().contains(LOG_ENDED);
             LOGGER.atLevel(isNoise || isIntended ? Level.DEBUG : Level.WARN).log("member {}: {}", memberId, error.getMessage());
             stuckJoin.onWarning(error);
             return;

@@ -77,7 +77,6 @@ final class MemberContexts implements AutoCloseable {
     private static final int SERVICE_RESPONSE_STREAM_ID = 122;
     private static final int HOUSEKEEPING_RESPONSE_STREAM_ID = 123;
     private static final int SNAPSHOT_RESPONSE_STREAM_ID = 124;
-    private static final int HANDOVER_RESPONSE_STREAM_ID = 125;
     /** A background snapshot leaves room for one more segment of the log, and for one of the events. */
     private static final int RESERVED_SEGMENTS = 2;
     private static final long QUESTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -272,9 +271,8 @@ final class MemberContexts implements AutoCloseable {
     }
 
     /** Shortens the elections of a consensus module that has not been launched yet, and hands its leadership over. */
-    Leadership leadership(final EmbeddedDriver driver, final ConsensusModule.Context module) {
-        return new Leadership(module, endpoints, driver, () -> AeronArchive.connect(archiveClient(HANDOVER_RESPONSE_STREAM_ID)
-            .aeron(module.aeron()).lock(NoOpLock.INSTANCE).idleStrategy(driver.idleStrategy())));
+    Leadership leadership(final EmbeddedDriver driver, final ConsensusModule.Context module, final Runnable beginElection) {
+        return new Leadership(module, endpoints, driver, beginElection);
     }
 
     /** Name of the member. */

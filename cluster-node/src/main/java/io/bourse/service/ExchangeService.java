@@ -55,6 +55,8 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     private IngressAdapter ingress;
     private StateAudit audit;
     private StateSamples samples;
+    /** Null without Aeron. */
+    private KeptStreams keptStreams;
     private long nextRecordingCheckNs = Long.MIN_VALUE;
     private long nextSnapshotRequestNs = Long.MIN_VALUE;
 
@@ -94,6 +96,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         try {
             start(startingCluster, new ServiceCounters(startingCluster.aeron()), new ArchiveRecording(startingCluster, eventSync),
                 snapshotImage == null ? null : new SnapshotLoader(snapshotImage, startingCluster.idleStrategy()));
+            keptStreams = new KeptStreams(startingCluster);
         } catch (final Throwable failure) {
             throw failStop(failure);
         }
@@ -253,6 +256,9 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
                 view.eventPosition(stream.position());
                 view.lowStorageMembers(engine.lowStorageMembers());
                 counters.measure(ingress.accounts());
+                if (keptStreams != null) {
+                    keptStreams.poll(nowNs);
+                }
                 final DeferredSnapshots.Written written = deferredSnapshots.takeWritten();
                 if (written != null) {
                     audit.onSnapshotWritten(written.logPosition(), written.stateHash());

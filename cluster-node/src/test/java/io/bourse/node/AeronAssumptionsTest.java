@@ -3,7 +3,6 @@ package io.bourse.node;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.Subscription;
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.ClusterControl.ToggleState;
 import io.aeron.cluster.ConsensusModule;
@@ -94,15 +93,6 @@ final class AeronAssumptionsTest {
         member.once(module -> module.appointedLeaderId(Aeron.NULL_VALUE));
 
         assertEquals(new VoteRequest(0), peers.await(VoteRequest.class));
-    }
-
-    @Test
-    void shouldResignWhenTheRecordingOfItsLogStops() {
-        startAlone();
-        try (AeronArchive archive = member.newArchiveClient()) {
-            assertTrue(archive.tryStopRecordingByIdentity(member.module.recordingLog().findLastTermRecordingId()));
-        }
-        member.repeat("the next term", module -> module.leadershipTermIdCounter().get() == 1);
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.bourse.node;
 
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
@@ -67,10 +66,6 @@ final class BareMember implements AutoCloseable {
             step.accept(context);
             return true;
         });
-    }
-
-    AeronArchive newArchiveClient() {
-        return AeronArchive.connect(contexts.housekeepingArchiveClient().aeronDirectoryName(driver.aeronDirectoryName()));
     }
 
     @Override

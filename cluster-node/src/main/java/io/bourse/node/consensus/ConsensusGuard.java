@@ -36,6 +36,9 @@ import java.util.function.IntConsumer;
  * </ul>
  */
 public final class ConsensusGuard implements AutoCloseable {
+    /** Aeron reports the reason of each election as a warning. */
+    public static final String HANDOVER_REASON = "the leader hands over";
+
     private final MutableDirectBuffer message = new ExpandableArrayBuffer();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder announcement = new NewLeadershipTermDecoder();
@@ -126,6 +129,12 @@ public final class ConsensusGuard implements AutoCloseable {
         }
         final long termId = internals.get(Variable.NEWEST_TERM_ID);
         return ClusterMember.isQuorumLeader(internals.members(), termId) ? Ballot.WON : Ballot.OPEN;
+    }
+
+    /** Makes a leader resign, or a follower leave the leader that has resigned. Only the module's thread may call this. */
+    public void beginHandoverElection() {
+        internals.enterElection(!isLeader(), HANDOVER_REASON);
+        align();
     }
 
     /** Call this after the consensus module has ended. */

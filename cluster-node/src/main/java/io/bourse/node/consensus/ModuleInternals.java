@@ -23,6 +23,7 @@ final class ModuleInternals {
     private static final Field MEMBERS = field("ConsensusModuleAgent", "activeMembers");
     private static final Field ELECTION = field("ConsensusModuleAgent", "election");
     private static final Method HANDLE_ERROR = method("Election", "handleError", long.class, Throwable.class);
+    private static final Method ENTER_ELECTION = method("ConsensusModuleAgent", "enterElection", boolean.class, String.class);
     private static final Method SET_TERM = method("ConsensusModuleAgent", "leadershipTermId", long.class);
     private static final Method REMOVE_ENTRY = method("RecordingLog", "removeEntry", long.class, int.class);
 
@@ -81,6 +82,11 @@ final class ModuleInternals {
     /** Sets the term to which the module takes the next entries of its log to belong. */
     void executedTermId(final long termId) {
         call(SET_TERM, agent, termId);
+    }
+
+    /** Begins an election, as Aeron does when it loses its leader or its followers. There must be none yet. */
+    void enterElection(final boolean hasLeaderResigned, final String reason) {
+        call(ENTER_ELECTION, agent, hasLeaderResigned, reason);
     }
 
     /** Lets the election begin again, as Aeron does after a timeout. */

@@ -1,24 +1,20 @@
 package io.bourse.node.election;
 
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl.ToggleState;
 import io.aeron.cluster.ConsensusModule;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.schema.members.Activity;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentTerminationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * The steps of a leader that hands over. It takes no further commands, and waits until its successor has committed all that it
- * has accepted. It then stops the recording of its log, upon which Aeron makes it resign and ends the log's stream. The followers
- * see that end and hold an election at once, in which only the successor stands. Gateways resend what was not accepted.
+ * has accepted. It then tells the others and resigns, and all begin an election at the same time, in which only the successor
+ * stands. A follower that misses the message begins when the stream of the log ends. Gateways resend what was not accepted.
  */
 final class Handover {
     /** Longest time of a step. */
@@ -28,17 +24,16 @@ final class Handover {
     private static final long FINISHING_NS_MAX = TimeUnit.SECONDS.toNanos(1);
     private static final Logger LOGGER = LoggerFactory.getLogger(Handover.class);
 
-    private enum Step { NONE, FINISHING, RESIGNING, ELECTING }
+    private enum Step { NONE, FINISHING, ELECTING }
 
     private final ConsensusModule.Context module;
     private final Peers peers;
     private final EmbeddedDriver driver;
-    private final Supplier<AeronArchive> newArchiveClient;
+    private final Runnable beginElection;
     private final HandoverToggle toggle;
     /** A handover that fails pauses trading no longer than a crash does. */
     private final long finishingNsMax;
     private Step step = Step.NONE;
-    private AeronArchive archive;
     private int wantedId;
     private int successorId = MemberStatus.NOBODY;
     private long ownTermId;
@@ -48,11 +43,11 @@ final class Handover {
 
     Handover(
         final ConsensusModule.Context module, final Peers peers, final EmbeddedDriver driver,
-        final Supplier<AeronArchive> newArchiveClient) {
+        final Runnable beginElection) {
         this.module = module;
         this.peers = peers;
         this.driver = driver;
-        this.newArchiveClient = newArchiveClient;
+        this.beginElection = beginElection;
         toggle = new HandoverToggle(module.aeron());
         finishingNsMax = Math.min(FINISHING_NS_MAX, module.leaderHeartbeatTimeoutNs());
     }
@@ -70,8 +65,15 @@ final class Handover {
         switch (step) {
             case NONE -> begin(own, nowNs);
             case FINISHING -> finish(own, nowNs);
-            case RESIGNING -> resign(own, nowNs);
             default -> elect(own, nowNs);
+        }
+    }
+
+    /** A follower that lacks the end of the log waits for it, because it would otherwise have to copy it from an archive. */
+    void onResignation(final MemberStatus own, final MemberStatus leader) {
+        if (own.activity() == Activity.FOLLOWING && own.leadershipTermId() == leader.leadershipTermId() &&
+            own.commitPosition() >= leader.commitPosition() && isActive()) {
+            beginElection.run();
         }
     }
 
@@ -86,7 +88,7 @@ final class Handover {
             toggle.respond(successor.refusal().get());
             return;
         }
-        // During a snapshot, Aeron would miss the end of the recording. None begins while its toggle is inactive.
+        // An election must not interrupt a snapshot. None begins while its toggle is inactive.
         final boolean isExclusive = isActive() &&
             module.controlToggleCounter().compareAndSet(ToggleState.NEUTRAL.code(), ToggleState.INACTIVE.code());
         if (!isExclusive) {
@@ -98,7 +100,6 @@ final class Handover {
         startNs = nowNs;
         logEndPosition = 0;
         enter(Step.FINISHING, nowNs);
-        archive = newArchiveClient.get();
         driver.pause(module.ingressStreamId());
     }
 
@@ -110,10 +111,9 @@ final class Handover {
         final long earlierEndPosition = logEndPosition;
         logEndPosition = Counters.publishedPosition(module.aeron().countersReader(), module.logStreamId());
         final Successor successor = confirmedSuccessor(own);
-        if (archive != null && logEndPosition == earlierEndPosition && successor.refusal().isEmpty()) {
+        if (logEndPosition == earlierEndPosition && successor.refusal().isEmpty()) {
             successorId = successor.memberId();
-            enter(Step.RESIGNING, nowNs);
-            archive.tryStopRecordingByIdentity(module.recordingLog().findLastTermRecordingId());
+            resign(own, nowNs);
         } else if (nowNs - stepNs > finishingNsMax) {
             ToggleState.activate(module.controlToggleCounter());
             end(HandoverOutcome.BEHIND, nowNs);
@@ -127,14 +127,15 @@ final class Handover {
             member -> alive.contains(member) && member.commitPosition() >= logEndPosition);
     }
 
+    /** The others are told first, because closing the log takes each member some time. */
     private void resign(final MemberStatus own, final long nowNs) {
-        if (own.activity() != Activity.LEADING) {
-            driver.announceStreams();
-            driver.resume();
-            enter(Step.ELECTING, nowNs);
-        } else if (nowNs - stepNs > STEP_NS_MAX) {
-            throw new AgentTerminationException("the leader has stopped recording its log, but does not resign: start it again");
-        }
+        enter(Step.ELECTING, nowNs);
+        peers.publish(new MemberStatus(own.memberId(), own.applicationVersion(), ownTermId, logEndPosition, Activity.ELECTING,
+            successorId, own.isLeaving()));
+        peers.poll(nowNs);
+        beginElection.run();
+        driver.announceStreams();
+        driver.resume();
     }
 
     private void elect(final MemberStatus own, final long nowNs) {
@@ -164,8 +165,6 @@ final class Handover {
         LOGGER.info("the handover from member {} to member {} has ended after {} ms: {}", module.clusterMemberId(), successorId,
             TimeUnit.NANOSECONDS.toMillis(nowNs - startNs), outcome.text());
         driver.resume();
-        CloseHelper.quietClose(archive);
-        archive = null;
         successorId = MemberStatus.NOBODY;
         step = Step.NONE;
         toggle.respond(outcome);

@@ -1,6 +1,5 @@
 package io.bourse.node.election;
 
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
@@ -17,7 +16,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** Tells the {@link Peers} what this member does, and drives its {@link Elections} and its {@link Handover}. */
 public final class Leadership {
@@ -44,18 +42,18 @@ public final class Leadership {
     private volatile boolean isHandingOver;
 
     /**
-     * @param module           settings of a consensus module that has not been launched yet
-     * @param newArchiveClient connects to the member's archive, on the thread of that module
+     * @param module        settings of a consensus module that has not been launched yet
+     * @param beginElection makes that module begin the election of a handover, on its own thread
      */
     public Leadership(
         final ConsensusModule.Context module, final ClusterEndpoints endpoints, final EmbeddedDriver driver,
-        final Supplier<AeronArchive> newArchiveClient) {
+        final Runnable beginElection) {
         this.module = module;
         aeronDirectory = Path.of(driver.aeronDirectoryName());
         idleStrategy = driver.idleStrategy();
         peers = new Peers(module.aeron(), endpoints, module.clusterMemberId());
         elections = new Elections(module, driver::announceStreams);
-        handover = new Handover(module, peers, driver, newArchiveClient);
+        handover = new Handover(module, peers, driver, beginElection);
     }
 
     /** The thread of the consensus module calls this between two of its duty cycles. */
@@ -80,6 +78,10 @@ public final class Leadership {
         }
         if (handover.hasWork()) {
             handover.poll(status(activity), nowNs);
+        }
+        final MemberStatus resigned = peers.takeResignation();
+        if (resigned != null) {
+            handover.onResignation(status(activity()), resigned);
         }
         final boolean hasHandover = handover.hasWork() || peers.successorId() != MemberStatus.NOBODY;
         if (hasHandover != isHandingOver) {

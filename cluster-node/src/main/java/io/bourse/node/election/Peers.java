@@ -6,6 +6,7 @@ import io.aeron.Subscription;
 import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.schema.members.Activity;
 import io.bourse.schema.members.MemberStatusDecoder;
 import io.bourse.schema.members.MemberStatusEncoder;
 import io.bourse.schema.members.MessageHeaderDecoder;
@@ -13,6 +14,7 @@ import io.bourse.schema.members.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -37,6 +39,7 @@ final class Peers {
     private final Subscription subscription;
     private final Peer[] peers;
     private long nowNs;
+    private MemberStatus resignation;
 
     private final class Peer {
         private final int memberId;
@@ -46,6 +49,7 @@ final class Peers {
         private boolean isUninformed;
         private MemberStatus status;
         private long heardNs;
+        private long presentSinceNs;
 
         private Peer(final int memberId, final ClusterEndpoints endpoints) {
             this.memberId = memberId;
@@ -111,14 +115,15 @@ final class Peers {
         }
     }
 
-    /** The newest status of each other member that is present. */
+    /** The newest status of each other member that is present, beginning with the one that has been present longest. */
     List<MemberStatus> present() {
         return heardSince(nowNs - SILENCE_NS_MAX);
     }
 
     /** The newest status of each other member that has sent one after this time. */
     List<MemberStatus> heardSince(final long timeNs) {
-        return Stream.of(peers).filter(peer -> peer.isHeardSince(timeNs)).map(peer -> peer.status).toList();
+        return Stream.of(peers).filter(peer -> peer.isHeardSince(timeNs))
+            .sorted(Comparator.comparingLong(peer -> peer.presentSinceNs - nowNs)).map(peer -> peer.status).toList();
     }
 
     /** The member to which another one hands over, or {@link MemberStatus#NOBODY}. */
@@ -129,6 +134,13 @@ final class Peers {
             }
         }
         return MemberStatus.NOBODY;
+    }
+
+    /** The status with which a leader has resigned in a handover since the last call; otherwise null. */
+    MemberStatus takeResignation() {
+        final MemberStatus taken = resignation;
+        resignation = null;
+        return taken;
     }
 
     private void onMessage(final DirectBuffer buffer, final int offset, final int length) {
@@ -142,9 +154,14 @@ final class Peers {
         decoder.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(), header.version());
         for (final Peer peer : peers) {
             if (peer.memberId == decoder.memberId()) {
+                peer.presentSinceNs = peer.isHeardSince(nowNs - SILENCE_NS_MAX) ? peer.presentSinceNs : nowNs;
+                final boolean hasLed = peer.status != null && peer.status.activity() == Activity.LEADING;
                 peer.status = new MemberStatus(peer.memberId, decoder.applicationVersion(), decoder.leadershipTermId(),
                     decoder.commitPosition(), decoder.activity(), decoder.successorId(), decoder.leaving() != 0);
                 peer.heardNs = nowNs;
+                if (hasLed && decoder.activity() == Activity.ELECTING && decoder.successorId() != MemberStatus.NOBODY) {
+                    resignation = peer.status;
+                }
             }
         }
     }

@@ -44,6 +44,7 @@ record Successor(int memberId, Optional<HandoverOutcome> refusal) {
         if (ready.size() < neededCount) {
             return refused(HandoverOutcome.BEHIND);
         }
+        // Among equals it is the first, which has run longest and so has compiled most of its code.
         return followable.stream().filter(ready::contains).max(Comparator.comparingLong(MemberStatus::commitPosition))
             .map(member -> new Successor(member.memberId(), Optional.empty())).orElse(refused(HandoverOutcome.BEHIND));
     }
