@@ -2,6 +2,7 @@ package io.bourse.gateway.transport.cache;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -19,6 +20,8 @@ public final class ResponseCache {
     /** The bytes of as many keys that were requested once. They have no body, and displace only each other. */
     static final long NEWCOMER_BYTES_MAX = 4 << 20;
 
+    /** A request then reads the store itself, because the shared read may be in another client's queue or on a dead socket. */
+    static final long SHARED_WAIT_MS_MAX = 250;
     /** An estimate for the objects of an entry, and for each of its topics with its version. */
     private static final int OVERHEAD_BYTES = 256;
 
@@ -41,6 +44,10 @@ public final class ResponseCache {
     public CompletableFuture<byte[]> get(
         final String key, final Supplier<byte[]> handler, final Function<Supplier<byte[]>, CompletableFuture<byte[]>> worker) {
         return new Request(key, handler, worker).respond();
+    }
+
+    private static <T> CompletableFuture<T> briefly(final CompletableFuture<T> shared, final T otherwise) {
+        return shared.isDone() ? shared : shared.copy().completeOnTimeout(otherwise, SHARED_WAIT_MS_MAX, TimeUnit.MILLISECONDS);
     }
 
     private static final class Entry {
@@ -83,7 +90,7 @@ public final class ResponseCache {
             if (enter()) {
                 return encode(System.currentTimeMillis()).whenComplete((bytes, failure) -> onFirst(encoded));
             }
-            return entry.topics.thenCompose(Topics::versions).thenCompose(this::respond);
+            return briefly(briefly(entry.topics, Topics.UNWATCHED).thenCompose(Topics::versions), null).thenCompose(this::respond);
         }
 
         /** Finds the entry, and returns whether it is new. */
@@ -122,7 +129,7 @@ public final class ResponseCache {
             if (!isServed) {
                 return encode(nowMs).whenComplete((bytes, failure) -> onLoaded(load, encoded));
             }
-            return load.body.thenCompose(body -> body == null || body.isExpired(nowMs) ?
+            return briefly(load.body, null).thenCompose(body -> body == null || body.isExpired(nowMs) ?
                 worker.apply(handler) : CompletableFuture.completedFuture(body.at(System.currentTimeMillis())));
         }
 
