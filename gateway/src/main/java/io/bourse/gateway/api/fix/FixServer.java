@@ -59,11 +59,8 @@ public final class FixServer implements AutoCloseable {
     public FixServer listen(
         final EventLoopGroup loops, final InetSocketAddress address, final int connectionsPerAddressMax, final SslContext tls) {
         isEncrypted = tls != null;
-        // Takes half a second, which the first client should not have to wait for.
-        workers.submit(() -> {
-            QuickFixSessions.readDictionary();
-            return null;
-        });
+        // It takes half a second, for which a logon would hold up the thread of the cluster agent.
+        QuickFixSessions.readDictionary();
         port = clients.listen(loops, address, "--fix-port", connectionsPerAddressMax, tls, this::addHandlers);
         return this;
     }

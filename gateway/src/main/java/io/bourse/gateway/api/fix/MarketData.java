@@ -27,8 +27,10 @@ import quickfix.field.NoRelatedSym;
 import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,6 +72,7 @@ final class MarketData implements Subscriptions.Output {
     }
 
     private final Map<Integer, Book> books = new HashMap<>();
+    private final Deque<Runnable> dueSteps = new ArrayDeque<>();
     private final Frame frame = new Frame();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final BookBeginDecoder begin = new BookBeginDecoder();
@@ -163,37 +166,47 @@ final class MarketData implements Subscriptions.Output {
         subscriptions.close();
     }
 
-    /** Sends what has changed, unless the client does not read. */
+    /** Sends what has changed, unless the client does not read. The books stand still until all their views are up to date. */
     void send() {
         if (books.isEmpty() || !session.hasRoom()) {
             return;
         }
         frameCount = 0;
-        subscriptions.send();
-        for (final Book book : books.values()) {
-            if (book.isLoaded && book.isCurrent && session.hasRoom()) {
-                send(book);
-            }
+        final boolean isContinued = !dueSteps.isEmpty();
+        if (!isContinued) {
+            subscriptions.send();
+            books.values().stream().filter(book -> book.isLoaded && book.isCurrent).forEach(this::planUpdates);
+        }
+        final int roundEnd = frameCount + FRAMES_OF_ROUND;
+        while (!dueSteps.isEmpty() && frameCount < roundEnd && session.hasRoom()) {
+            dueSteps.remove().run();
         }
         removeUnusedBooks();
-        if (!hasRoom()) {
-            session.wake();
+        if (isContinued || !hasRoom() || !dueSteps.isEmpty()) {
+            // Unlike a task, a timer lets the cluster agent of this thread run first.
+            session.schedule(session::wake, 0);
         }
     }
 
-    private void send(final Book book) {
+    private void planUpdates(final Book book) {
         final boolean isChanged = !book.bids.changed().isEmpty() || !book.asks.changed().isEmpty() || !book.trades.isEmpty();
-        for (final MarketView view : book.views) {
-            // A snapshot can be large, so it waits until the client has read the one before, unless trades would be lost.
-            final boolean waitsForReader = view.needsSnapshot && !session.hasRoom() && book.trades.isEmpty();
-            if (!waitsForReader && (isChanged || view.needsSnapshot)) {
-                view.update(List.of(book.bids, book.asks), book.trades, book.timeNs).forEach(session::send);
-            }
+        book.views.stream().filter(view -> isChanged || view.needsSnapshot)
+            .forEach(view -> dueSteps.add(() -> update(book, view)));
+        dueSteps.add(() -> {
+            book.views.removeIf(view -> !view.terms.isSubscription() && !view.needsSnapshot);
+            book.bids.changed().clear();
+            book.asks.changed().clear();
+            book.trades.clear();
+        });
+    }
+
+    /** Each level of a whole book counts as a frame, so that one large snapshot ends the round. */
+    private void update(final Book book, final MarketView view) {
+        if (book.views.contains(view)) {
+            final boolean isWhole = view.terms.depth() == 0 && (view.needsSnapshot || !view.terms.isIncremental());
+            frameCount += isWhole ? book.bids.lots().size() + book.asks.lots().size() : 1;
+            view.update(List.of(book.bids, book.asks), book.trades, book.timeNs).forEach(session::send);
         }
-        book.views.removeIf(view -> !view.terms.isSubscription() && !view.needsSnapshot);
-        book.bids.changed().clear();
-        book.asks.changed().clear();
-        book.trades.clear();
     }
 
     // ---- from the subscriptions

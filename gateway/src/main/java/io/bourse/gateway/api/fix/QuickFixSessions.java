@@ -1,5 +1,6 @@
 package io.bourse.gateway.api.fix;
 
+import org.agrona.CloseHelper;
 import quickfix.Application;
 import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
@@ -34,8 +35,8 @@ final class QuickFixSessions {
     }
 
     /** Loads the data dictionary, so that the first session does not have to wait for it. */
-    static void readDictionary() throws IOException {
-        create(new ApplicationAdapter(), "0", "", false, new EarlyMessages()).close();
+    static void readDictionary() {
+        CloseHelper.close(create(new ApplicationAdapter(), "0", "", false, new EarlyMessages()));
     }
 
     /** Its store is a {@link SentMessages}. */

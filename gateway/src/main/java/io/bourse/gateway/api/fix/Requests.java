@@ -25,10 +25,8 @@ import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
-import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.PossResend;
-import quickfix.field.Price;
 import quickfix.field.QuoteID;
 
 import java.util.ArrayDeque;
@@ -428,16 +426,15 @@ final class Requests {
     private void replace(final Incoming message) throws FieldNotFound {
         final String clientOrderId = message.getString(OrigClOrdID.FIELD);
         OrderForm.checkClientOrderId(message.getString(ClOrdID.FIELD));
-        search(message, findToChange(message, clientOrderId, it -> it.clientOrderId.equals(clientOrderId)), order -> {
-            OrderTerms.checkReplace(message, fields.instrument(message), order);
-            final long priceTicks = order.instrument.parsePrice(RequestFields.decimal(message, Price.FIELD));
-            final long orderLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
-            // An OrderQty of 0 stays invalid.
-            final long quantityLots = orderLots == 0 ? 0 : orderLots + order.state.preventedLots();
+        // An invalid replace of an order that has just ended is rejected as too late, which only the engine can tell.
+        final Predicate<FixOrder> fits = it -> it.clientOrderId.equals(clientOrderId) && Replacement.isValid(message, fields, it);
+        search(message, findToChange(message, clientOrderId, fits), order -> {
+            final Replacement terms = Replacement.of(message, fields, order);
             final Request request = remember(message, order.orderId, null);
             orders.onReplace(clientOrderId, order.orderId);
             orders.onReplace(message.getString(ClOrdID.FIELD), order.orderId);
-            onSent(publisher.amendOrder(request, order.orderId, priceTicks, quantityLots, message.getString(ClOrdID.FIELD)));
+            onSent(publisher.amendOrder(
+                request, order.orderId, terms.priceTicks(), terms.quantityLots(), message.getString(ClOrdID.FIELD)));
         });
     }
 
