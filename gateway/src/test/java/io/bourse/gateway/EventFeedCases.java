@@ -98,6 +98,22 @@ abstract class EventFeedCases {
             .read(cursor, Duration.ZERO).events());
     }
 
+    /** After a full page, the gateway has read further events with the same limit and types. */
+    @ParameterizedTest
+    @CsvSource({"limit=2, 2", "limit=3, 3", "limit=1000, 1000", "limit=2&event_types=trade, 2"})
+    void shouldReturnTheSamePageWhateverWasReadAhead(final String fields, final int limit) throws Exception {
+        final String first = now();
+        exchange.trade("FEA", "FEQ", "7");
+        final String cursor = ok(viewer.get(FEED + "?limit=2&wait_ms=10000&cursor=" + first)).text("cursor");
+
+        final JsonNode page = ok(viewer.get(FEED + "?" + fields + "&cursor=" + cursor)).json();
+
+        final List<JsonNode> all = readAll(viewer, cursor, 1_000);
+        final List<JsonNode> wanted = fields.contains("trade") ? ofType(all, "TRADE") : all;
+        assertFalse(wanted.isEmpty());
+        assertEquals(wanted.stream().limit(limit).toList(), page.path("events").valueStream().toList());
+    }
+
     @Test
     void shouldEndAWaitWithTheNextEvent() throws Exception {
         final RestClient seller = exchange.trader("FEA");

@@ -40,8 +40,9 @@ public final class FeedResource {
             throw RequestCode.OUT_OF_RANGE.error("The field wait_ms must be 0 to " + EventFeed.WAIT_MS_MAX + ".");
         }
         final String owner = Objects.requireNonNullElse(call.principal().apiKey(), call.principal().userId());
-        return feed.read(new EventFeed.Query(owner, parameters.text("cursor"), types(parameters.text("event_types")),
-            parameters.count("limit", PAGE_EVENTS, EventFeed.PAGE_EVENTS_MAX), waitMs), HttpResponse::ok).join();
+        return HttpResponse.jsonBytes(feed.read(new EventFeed.Query(owner, parameters.text("cursor"),
+            types(parameters.text("event_types")), parameters.count("limit", PAGE_EVENTS, EventFeed.PAGE_EVENTS_MAX), waitMs))
+            .join());
     }
 
     private static Set<FeedEvent.Type> types(final String text) {

@@ -8,6 +8,7 @@ import io.bourse.client.EventsRemovedException;
 import io.bourse.client.ReplayFollowers;
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.gateway.trading.catalogue.Catalogue;
+import io.bourse.gateway.transport.request.Json;
 import io.bourse.gateway.transport.request.RequestCode;
 import io.bourse.gateway.transport.request.RequestError;
 import io.bourse.gateway.transport.request.ServerCode;
@@ -26,12 +27,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Reads pages of events from a follower. A page is read only when it is asked for, and on a thread of the feed, so a slow reader
- * costs no memory and a backlog holds up no request for an order.
+ * Reads pages of events from a follower, on threads of the feed, so that a backlog holds up no request for an order. After a full
+ * page it prepares the next one while the client is busy with this one. A slow reader therefore costs one page of memory.
  */
 public final class EventFeed implements ClusterEventListener, AutoCloseable {
     /** Events in a page. */
@@ -42,6 +42,8 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
     public static final String NOW = "now";
     /** A request that does not want to wait still has this long to reach a member and to pass what it has not asked for. */
     private static final int READING_MS = 5_000;
+    /** The client may never come back, so this holds a thread only briefly. */
+    private static final int READING_AHEAD_MS = 250;
     /** A request that waits collects events for this long, which keeps a simple loop within the rate limit. */
     private static final int COLLECTING_MS = 100;
     private static final long PAUSE_NS_MIN = TimeUnit.MICROSECONDS.toNanos(250);
@@ -92,11 +94,11 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
         }
     }
 
-    /** Reads a page, and formats it on the same thread. */
-    public <T> CompletableFuture<T> read(final Query query, final Function<Page, T> format) {
+    /** Reads a page as JSON. */
+    public CompletableFuture<byte[]> read(final Query query) {
         final EventCheckpoint from = NOW.equals(query.cursor) ? null : checkpoint(query.cursor);
         final Optional<FeedReader> kept = readers.take(query.owner, from == null ? NOW : from.cursor());
-        return CompletableFuture.supplyAsync(() -> format.apply(read(query, from, kept)), threads);
+        return CompletableFuture.supplyAsync(() -> read(query, from, kept), threads);
     }
 
     /** From now on, no request waits for new events. */
@@ -125,12 +127,19 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
         return from;
     }
 
-    private Page read(final Query query, final EventCheckpoint from, final Optional<FeedReader> kept) {
-        FeedReader reader = null;
+    private byte[] read(final Query query, final EventCheckpoint from, final Optional<FeedReader> kept) {
+        FeedReader reader = kept.orElse(null);
         final Optional<Page> page;
+        final FeedReader.Ahead ahead;
         try {
-            reader = kept.orElseGet(() -> new FeedReader(members, followers, leaderId(), catalogue, from));
-            page = fill(query, reader);
+            final Optional<FeedReader.Ahead> fitting = kept.flatMap(it -> it.takeAhead(query));
+            if (fitting.isEmpty()) {
+                CloseHelper.close(reader);
+                reader = null;
+                reader = new FeedReader(members, followers, leaderId(), catalogue, from);
+            }
+            ahead = fitting.orElseGet(FeedReader.Ahead::none);
+            page = ahead.json() == null ? fill(query, reader, ahead.events(), READING_MS) : Optional.empty();
         } catch (final RuntimeException failure) {
             // The events that it has passed are lost with the page, so the next request needs a new replay.
             CloseHelper.close(reader);
@@ -138,23 +147,38 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
             throw explained(failure);
         }
         if (reader.hasPlace()) {
-            readers.keep(query.owner, reader.cursor(), reader);
+            keep(query, reader, ahead.json() != null || ahead.events().size() == query.limit);
         } else {
             reader.close();
             readers.release(query.owner);
         }
-        return page.orElseThrow(() -> ServerCode.STALE.error("No member has delivered the events after the cursor yet."));
+        return ahead.json() != null ? ahead.json() : Json.bytes(
+            page.orElseThrow(() -> ServerCode.STALE.error("No member has delivered the events after the cursor yet.")));
+    }
+
+    private void keep(final Query query, final FeedReader reader, final boolean isPageFull) {
+        final String cursor = reader.cursor();
+        if (isPageFull) {
+            reader.readAhead(query, threads, () -> {
+                final List<FeedEvent> events = new ArrayList<>();
+                final Optional<Page> page =
+                    fill(new Query(query.owner, cursor, query.types, query.limit, 0), reader, events, READING_AHEAD_MS);
+                // A page that is not full is completed by its request, which must get the events that happen until then.
+                return events.size() < query.limit ? new FeedReader.Ahead(events, null) :
+                    new FeedReader.Ahead(List.of(), Json.bytes(page.orElseThrow()));
+            });
+        }
+        readers.keep(query.owner, cursor, reader);
     }
 
     private int leaderId() {
         return leader.get().map(Leader::memberId).orElse(-1);
     }
 
-    /** Empty if no member responds. */
-    private Optional<Page> fill(final Query query, final FeedReader reader) {
+    /** Adds to the events until they are a page. Empty if no member responds. */
+    private Optional<Page> fill(final Query query, final FeedReader reader, final List<FeedEvent> events, final int readingMs) {
         final long beginNs = System.nanoTime();
         final long knownEvent = newestEvent.get();
-        final List<FeedEvent> events = new ArrayList<>();
         long pauseNs = PAUSE_NS_MIN;
         while (!isClosed) {
             final int count = reader.poll(query, events, leaderId(), newestEvent.get());
@@ -166,7 +190,7 @@ public final class EventFeed implements ClusterEventListener, AutoCloseable {
             if (events.size() == query.limit || isCurrent && elapsedMs >= waitMs) {
                 return Optional.of(new Page(events, reader.cursor(), isCurrent));
             }
-            if (elapsedMs >= Math.max(waitMs, READING_MS)) {
+            if (elapsedMs >= Math.max(waitMs, readingMs)) {
                 break;
             }
             pauseNs = count > 0 ? PAUSE_NS_MIN : pause(pauseNs);

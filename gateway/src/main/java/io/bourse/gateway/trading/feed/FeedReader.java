@@ -8,8 +8,13 @@ import io.bourse.client.ReplayFollowers;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import org.agrona.DirectBuffer;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** A replay of a member's events that stays open from one page to the next. One thread at a time uses it. */
 final class FeedReader implements EventHandler, AutoCloseable {
@@ -17,12 +22,22 @@ final class FeedReader implements EventHandler, AutoCloseable {
     /** Bytes before the end of the stream at which a reader of new events finds its cursor. */
     private static final long LAST_PACKET = 1;
 
+    /** The beginning of the next page, or its JSON if it is full. */
+    record Ahead(List<FeedEvent> events, byte[] json) {
+        static Ahead none() {
+            return new Ahead(new ArrayList<>(), null);
+        }
+    }
+
     private final EventStreamReader reader;
     private final ReplayFollowers.Guide guide;
     private final FeedAdapter adapter;
     private final boolean beginsNow;
     private Set<FeedEvent.Type> types;
     private List<FeedEvent> events;
+    /** Null unless it has read ahead. */
+    private EventFeed.Query aheadQuery;
+    private CompletableFuture<Ahead> ahead = CompletableFuture.completedFuture(null);
 
     /** @param from null to begin with the next new event */
     FeedReader(
@@ -33,6 +48,23 @@ final class FeedReader implements EventHandler, AutoCloseable {
         reader = beginsNow ? EventStreamReader.fromRecent(members, LAST_PACKET, this) :
             EventStreamReader.impatient(members, from, this);
         guide = followers.guide(reader, leaderId);
+    }
+
+    /** Hands the reader to another thread until {@link #takeAhead}. */
+    void readAhead(final EventFeed.Query query, final Executor threads, final Supplier<Ahead> reading) {
+        aheadQuery = query;
+        ahead = CompletableFuture.completedFuture(reading).thenApplyAsync(Supplier::get, threads).exceptionally(_ -> null);
+    }
+
+    /** Empty if it has passed events in vain, because it has failed or the query is another. It must then be closed. */
+    Optional<Ahead> takeAhead(final EventFeed.Query query) {
+        final EventFeed.Query read = aheadQuery;
+        aheadQuery = null;
+        if (read == null) {
+            return Optional.of(Ahead.none());
+        }
+        final boolean fits = read.types().equals(query.types()) && read.limit() == query.limit();
+        return fits ? Optional.ofNullable(ahead.join()) : Optional.empty();
     }
 
     /** Adds events to a page without blocking. Returns how many recorded events it has passed. */
@@ -79,6 +111,6 @@ final class FeedReader implements EventHandler, AutoCloseable {
 
     @Override
     public void close() {
-        reader.close();
+        ahead.thenRun(reader::close);
     }
 }

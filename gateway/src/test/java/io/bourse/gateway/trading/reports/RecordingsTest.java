@@ -13,6 +13,7 @@ import io.bourse.config.PrincipalKey;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.trading.catalogue.Catalogue;
 import io.bourse.gateway.trading.feed.EventFeed;
+import io.bourse.gateway.transport.request.Json;
 import io.bourse.node.ClusterNode;
 import io.bourse.testing.FreePorts;
 import org.agrona.CloseHelper;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -105,7 +107,8 @@ class RecordingsTest {
     }
 
     private static EventFeed.Page page(final EventFeed feed, final String owner, final String cursor) {
-        final EventFeed.Page page = feed.read(new EventFeed.Query(owner, cursor, Set.of(), 1, 0), it -> it).join();
+        final EventFeed.Page page = Json.read(new String(
+            feed.read(new EventFeed.Query(owner, cursor, Set.of(), 1, 0)).join(), StandardCharsets.UTF_8), EventFeed.Page.class);
         assertTrue(page.isCurrent());
         return page;
     }
