@@ -90,7 +90,8 @@ public final class ResponseCache {
             if (enter()) {
                 return encode(System.currentTimeMillis()).whenComplete((bytes, failure) -> onFirst(encoded));
             }
-            return briefly(briefly(entry.topics, Topics.UNWATCHED).thenCompose(Topics::versions), null).thenCompose(this::respond);
+            return briefly(briefly(entry.topics, Topics.UNWATCHED).thenCompose(Topics::versions), null)
+                .thenCompose(this::respond);
         }
 
         /** Finds the entry, and returns whether it is new. */
