@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Takes a gateway out of service without failing a request or cancelling an order, see docs/operate/draining.md. The gateway
+ * Takes a gateway out of service without failing a request or cancelling an order, see docs/operate/maintenance.md. The gateway
  * keeps its session with the cluster until the end. Otherwise the members would take it for lost, and would cancel the orders of
  * its clients after their own time instead of the one that the clients were told.
  */
