@@ -7,7 +7,9 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.exceptions.RegistrationException;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +21,7 @@ final class KeptStreams {
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<Long, Publication> streams = new HashMap<>();
+    private final Set<Long> connectedIds = new HashSet<>();
     private final Cluster cluster;
     private long seenSessionIdMax = Aeron.NULL_VALUE;
     private long checkNs;
@@ -33,8 +36,13 @@ final class KeptStreams {
         }
         checkNs = nowNs;
         streams.forEach((id, stream) -> {
-            if (cluster.getClientSession(id) == null) {
+            // A client refuses a stream for good once it has timed out, so only a new one can reach it again.
+            final boolean isLost = !stream.isConnected() && connectedIds.contains(id);
+            if (isLost || cluster.getClientSession(id) == null) {
                 stream.close();
+                connectedIds.remove(id);
+            } else if (stream.isConnected()) {
+                connectedIds.add(id);
             }
         });
         streams.values().removeIf(Publication::isClosed);

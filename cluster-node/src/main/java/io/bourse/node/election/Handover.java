@@ -70,10 +70,10 @@ final class Handover {
     }
 
     /** A follower that lacks the end of the log waits for it, because it would otherwise have to copy it from an archive. */
-    void onResignation(final MemberStatus own, final MemberStatus leader) {
+    void onResignation(final MemberStatus own, final MemberStatus leader, final long nowNs) {
         if (own.activity() == Activity.FOLLOWING && own.leadershipTermId() == leader.leadershipTermId() &&
             own.commitPosition() >= leader.commitPosition() && isActive()) {
-            beginElection.run();
+            enterElection(own, own.commitPosition(), nowNs);
         }
     }
 
@@ -113,7 +113,10 @@ final class Handover {
         final Successor successor = confirmedSuccessor(own);
         if (logEndPosition == earlierEndPosition && successor.refusal().isEmpty()) {
             successorId = successor.memberId();
-            resign(own, nowNs);
+            enter(Step.ELECTING, nowNs);
+            enterElection(own, logEndPosition, nowNs);
+            driver.announceStreams();
+            driver.resume();
         } else if (nowNs - stepNs > finishingNsMax) {
             ToggleState.activate(module.controlToggleCounter());
             end(HandoverOutcome.BEHIND, nowNs);
@@ -127,15 +130,12 @@ final class Handover {
             member -> alive.contains(member) && member.commitPosition() >= logEndPosition);
     }
 
-    /** The others are told first, because closing the log takes each member some time. */
-    private void resign(final MemberStatus own, final long nowNs) {
-        enter(Step.ELECTING, nowNs);
-        peers.publish(new MemberStatus(own.memberId(), own.applicationVersion(), ownTermId, logEndPosition, Activity.ELECTING,
-            successorId, own.isLeaving()));
+    /** The others are told first, because closing the log takes some time, in which they must not take this member as settled. */
+    private void enterElection(final MemberStatus own, final long position, final long nowNs) {
+        peers.publish(new MemberStatus(own.memberId(), own.applicationVersion(), own.leadershipTermId(), position,
+            Activity.ELECTING, successorId, own.isLeaving()));
         peers.poll(nowNs);
         beginElection.run();
-        driver.announceStreams();
-        driver.resume();
     }
 
     private void elect(final MemberStatus own, final long nowNs) {

@@ -81,7 +81,7 @@ public final class Leadership {
         }
         final MemberStatus resigned = peers.takeResignation();
         if (resigned != null) {
-            handover.onResignation(status(activity()), resigned);
+            handover.onResignation(status(activity()), resigned, nowNs);
         }
         final boolean hasHandover = handover.hasWork() || peers.successorId() != MemberStatus.NOBODY;
         if (hasHandover != isHandingOver) {

@@ -1,5 +1,8 @@
 package io.bourse.node.campaign;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.bourse.client.cluster.MemberProcesses;
 import io.bourse.node.election.HandoverOutcome;
 import org.junit.jupiter.api.AfterEach;
@@ -9,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,6 +70,29 @@ final class HandoverUnderFaultsTest {
         assertEquals(successor, cluster.leaderId());
     }
 
+    /** The pause outlasts the follower's streams to the trader, who refuses a stream for good once it has timed out. */
+    @Test
+    void shouldReachASessionFromASuccessorThatWasSilentForLong() {
+        awaitStreams();
+        board.arm(List.of(Trap.of(Step.FOLLOWING, Fault.PAUSE, 7_000)));
+        cluster.await("the pause", () -> board.struckCount() == 1);
+        final int paused = board.victim(0);
+        cluster.awaitRecovery();
+        awaitStreams();
+        final ListAppender<ILoggingEvent> log = new ListAppender<>();
+        final Logger session = (Logger) LoggerFactory.getLogger("io.bourse.client.cluster.SessionAgent");
+        log.start();
+        session.addAppender(log);
+        try {
+            assertOneElection(OptionalInt.of(paused));
+        } finally {
+            session.detachAppender(log);
+        }
+
+        assertEquals(List.of("new leader=" + paused),
+            log.list.stream().map(line -> line.getFormattedMessage().replaceAll(" term=.*", "")).toList());
+    }
+
     @Test
     void shouldHandOverWithAsManySessionsAsTheClusterAllows() {
         final int sessionCount = cluster.abandonSessions("gw-2", 300);
@@ -94,6 +121,12 @@ final class HandoverUnderFaultsTest {
         assertTrue(sessionCount > 24 && sessionCount <= 48, sessionCount + " sessions");
 
         assertEquals(12, cluster.abandonSessions("gw-2", 12));
+    }
+
+    /** A follower looks at its streams once a second, and nothing shows that from outside. */
+    private void awaitStreams() {
+        final long endMs = System.currentTimeMillis() + 4_000;
+        cluster.await("the followers to open their streams", () -> System.currentTimeMillis() > endMs);
     }
 
     private void assertOneElection(final OptionalInt successorId) {
