@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -32,6 +33,8 @@ final class HandoverTest {
     private static final int LEADER_TIMEOUT_MS = 10_000;
     private static final long ORDER_NS_MAX = TimeUnit.SECONDS.toNanos(4);
     private static final long ORDER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** A follower that has missed the start of a new log is silent for over a second, while Aeron closes its socket. */
+    private static final Set<HandoverOutcome> JOINING = Set.of(HandoverOutcome.BEHIND, HandoverOutcome.NO_FOLLOWER);
 
     private MemberProcesses cluster;
     private AeronConnection aeron;
@@ -62,7 +65,7 @@ final class HandoverTest {
         for (final int step : new int[] {2, 1, 0}) {
             final int leader = cluster.leader();
             final int successor = (first + step) % 3;
-            assertOrdersFlowDuring(() -> assertEquals(HandoverOutcome.DONE, handOverWhenReady(leader, successor)));
+            assertOrdersFlowDuring(() -> assertEquals(HandoverOutcome.DONE, handOverWhenReady(leader, successor, JOINING)));
             assertEquals(successor, cluster.leader());
         }
 
@@ -80,20 +83,21 @@ final class HandoverTest {
         final int other = (leader + 2) % 3;
         cluster.kill(dead);
         // It is not known to be absent at first, and does not confirm the end of the log.
-        assertEquals(HandoverOutcome.NO_FOLLOWER, handOverWhenReady(leader, dead));
+        assertEquals(HandoverOutcome.NO_FOLLOWER, handOverWhenReady(leader, dead, Set.of(HandoverOutcome.BEHIND)));
         assertEquals(leader, cluster.leader());
 
-        assertOrdersFlowDuring(() -> assertEquals(HandoverOutcome.DONE, handOverWhenReady(leader, other)));
+        assertOrdersFlowDuring(
+            () -> assertEquals(HandoverOutcome.DONE, handOverWhenReady(leader, other, Set.of(HandoverOutcome.BEHIND))));
         assertEquals(other, cluster.leader());
         assertEquals(sent, market.openOrders(market.buyer));
     }
 
     /** A follower may still be joining the term that has just begun. */
-    private HandoverOutcome handOverWhenReady(final int leader, final int successor) {
+    private HandoverOutcome handOverWhenReady(final int leader, final int successor, final Set<HandoverOutcome> notReady) {
         final HandoverOutcome[] outcome = new HandoverOutcome[1];
         MemberProcesses.await("a follower that is not behind", () -> {
             outcome[0] = cluster.handOver(leader, OptionalInt.of(successor));
-            return outcome[0] != HandoverOutcome.BEHIND;
+            return !notReady.contains(outcome[0]);
         });
         return outcome[0];
     }
