@@ -2,13 +2,6 @@ package io.bourse.persistence.admin;
 
 import io.bourse.persistence.database.KlineInterval;
 import io.bourse.persistence.database.Postgres;
-import org.jooq.Condition;
-import org.jooq.DSLContext;
-import org.jooq.Field;
-import org.jooq.SortField;
-import org.jooq.Table;
-import org.jooq.impl.DSL;
-import org.jooq.impl.SQLDataType;
 import org.postgresql.PGConnection;
 
 import java.io.IOException;
@@ -18,8 +11,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +21,9 @@ import java.util.List;
 public final class Export {
     private static final String CSV_COLUMNS = """
         select format(case when atttypid = 'text'::regtype
-            then $$regexp_replace(%%1$I, '(?<![^;\\t\\r\\n])(?=[\\s"]*[=+@-])', '''', 'g') as %%1$I$$ else '%%I' end,
+            then $$case when %%1$I ~ '[=+@-]'
+                then regexp_replace(%%1$I, '(?<![^;\\t\\r\\n])(?=[\\s"]*[=+@-])', '''', 'g') else %%1$I end as %%1$I$$
+            else '%%I' end,
             attname)
         from pg_attribute where attrelid = '%s'::regclass and attnum > 0 order by attnum""";
 
@@ -94,7 +87,7 @@ public final class Export {
             statement.execute("set timezone = 'UTC'");
             final String columns = String.join(", ", Postgres.texts(statement, CSV_COLUMNS.formatted(selection.kind.view)));
             return connection.unwrap(PGConnection.class).getCopyAPI().copyOut("copy (select " + columns + " from (" +
-                query(Postgres.dsl(connection), selection) + ") sorted) to stdout (format csv, header)", out);
+                query(connection, selection) + ") sorted) to stdout (format csv, header)", out);
         }
     }
 
@@ -107,46 +100,40 @@ public final class Export {
             connection.setAutoCommit(false);
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             return ParquetFile.write(
-                connection, query(Postgres.dsl(connection), selection), DecimalPlaces.read(statement)::of, file, onRow);
+                connection, query(connection, selection), DecimalPlaces.read(statement)::of, file, onRow);
         }
     }
 
-    private static String query(final DSLContext dsl, final Selection selection) {
+    /** It is plain text, because loading jOOQ would take longer than a small export. */
+    private static String query(final Connection connection, final Selection selection) throws SQLException {
         final Kind kind = selection.kind;
-        final Field<OffsetDateTime> time = DSL.field(DSL.name(kind.time), SQLDataType.TIMESTAMPWITHTIMEZONE);
-        final List<Condition> wanted = new ArrayList<>();
+        final PGConnection escaping = connection.unwrap(PGConnection.class);
+        final List<String> wanted = new ArrayList<>(List.of("true"));
         if (selection.symbol != null) {
-            wanted.add(text(kind.market).eq(selection.symbol));
+            wanted.add(kind.market + " = '" + escaping.escapeLiteral(selection.symbol) + "'");
         }
         if (selection.from != null) {
-            wanted.add(time.ge(selection.from.atOffset(ZoneOffset.UTC)));
+            wanted.add(kind.time + " >= " + bound(selection.from, ""));
         }
         if (selection.to != null) {
-            wanted.add(time.lt(selection.to.atOffset(ZoneOffset.UTC)));
+            wanted.add(kind.time + " < " + bound(selection.to, ""));
         }
         if (kind == Kind.BARS) {
-            wanted.add(text("bar_interval").eq(selection.interval));
+            wanted.add("bar_interval = '" + escaping.escapeLiteral(selection.interval) + "'");
         }
-        final List<SortField<Object>> order =
-            kind.order.stream().map(name -> DSL.field(DSL.name(name)).asc()).toList();
-        return dsl.renderInlined(
-            dsl.select(DSL.asterisk()).from(source(selection)).where(wanted).orderBy(order));
+        return "select * from " + source(selection) + " where " + String.join(" and ", wanted) + " order by " +
+            String.join(", ", kind.order);
     }
 
-    private static Table<?> source(final Selection selection) {
+    private static String source(final Selection selection) {
         final boolean isWhole = selection.from == null && selection.to == null;
         if (isWhole || selection.kind.between == null) {
-            return DSL.table(DSL.name(selection.kind.view));
+            return selection.kind.view;
         }
-        return DSL.table("{0}({1}, {2})", DSL.name(selection.kind.between), bound(selection.from, "-infinity"),
-            bound(selection.to, "infinity"));
+        return selection.kind.between + "(" + bound(selection.from, "-infinity") + ", " + bound(selection.to, "infinity") + ")";
     }
 
-    private static Field<String> bound(final Instant time, final String otherwise) {
-        return DSL.inline(time == null ? otherwise : time.toString());
-    }
-
-    private static Field<String> text(final String name) {
-        return DSL.field(DSL.name(name), SQLDataType.VARCHAR);
+    private static String bound(final Instant time, final String otherwise) {
+        return "'" + (time == null ? otherwise : time) + "'::timestamptz";
     }
 }
