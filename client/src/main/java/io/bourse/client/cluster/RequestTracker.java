@@ -33,6 +33,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     private final ClusterConnection connection;
     private long nowNs;
     private long resendSequence;
+    private long numberedSequenceMax;
     private long abandonedSequenceMax;
     private ClientSessionListener clientSessions;
 
@@ -74,6 +75,11 @@ final class RequestTracker implements ResultAdapter.Listener {
     /** Highest answered number. */
     long answeredSequenceMax() {
         return window.answeredSequenceMax();
+    }
+
+    /** The newest command that a client session has sent. */
+    long numberedSequenceMax() {
+        return numberedSequenceMax;
     }
 
     /** Sends new requests in order until the cluster applies back pressure. Returns their number. */
@@ -141,6 +147,7 @@ final class RequestTracker implements ResultAdapter.Listener {
         }
         window.clear();
         abandonedSequenceMax = 0;
+        numberedSequenceMax = 0;
     }
 
     /** Refuses new requests and ends the waiting ones. */
@@ -246,6 +253,7 @@ final class RequestTracker implements ResultAdapter.Listener {
 
     private void commitNumbered(final MutableDirectBuffer buffer, final int index) {
         window.stageDeadline(buffer.getLong(index, ByteOrder.LITTLE_ENDIAN));
+        numberedSequenceMax = window.nextSequence();
         window.commit(-buffer.getLong(index + RequestQueue.DEADLINE_LENGTH + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN));
     }
 

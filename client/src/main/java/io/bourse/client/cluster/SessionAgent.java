@@ -238,7 +238,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         if (!connection.hasWaiting()) {
             return;
         }
-        if (!pacer.isDue(tracker.answeredSequenceMax(), nowNs)) {
+        if (!pacer.isDue(tracker.answeredSequenceMax(), tracker.numberedSequenceMax(), nowNs)) {
             // The next sleep is then short, in case no response ends it.
             waiter.reset();
             tracker.onHeld();
