@@ -23,6 +23,11 @@ public record BinanceRequests(LoadMarket market, RestClient[] users) implements 
     }
 
     @Override
+    public boolean isLimitedByAddress() {
+        return true;
+    }
+
+    @Override
     public long restingOrderId(final String body) {
         return restingOrderId(RestClient.JSON.readTree(body));
     }

@@ -36,7 +36,7 @@ final class FixLoadClient extends SocketLoadClient {
         private int msgSeqNum;
 
         private Account(final URI address, final RestClient user) {
-            channel = connect(address, this);
+            channel = connect(address, this, false);
             send('A', FixText.logonFields(user));
         }
 

@@ -15,6 +15,8 @@ import java.util.Deque;
 public final class RestLoadClient extends SocketLoadClient {
     /** It holds the response to any order. Longer responses are only counted. */
     private static final int BUFFER_LENGTH = 32 * 1024;
+    /** A gateway allows an address 100 connections, and other programs may have some. */
+    private static final int CONNECTIONS_OF_ADDRESS = 90;
     private static final int HEADERS_LENGTH_MAX = 1_024;
     private static final String END_OF_HEADERS = "\r\n\r\n";
     private static final String LENGTH = "content-length: ";
@@ -27,7 +29,8 @@ public final class RestLoadClient extends SocketLoadClient {
 
     private final class HttpConnection implements Connection {
         private final ByteBuffer received = ByteBuffer.allocate(BUFFER_LENGTH);
-        private final SocketChannel channel = connect(url, this);
+        private final SocketChannel channel =
+            connect(url, this, requests.isLimitedByAddress() || selector.keys().size() >= CONNECTIONS_OF_ADDRESS);
         private long requestId;
         private boolean isNewOrder;
         private boolean isAccepted;
@@ -48,7 +51,7 @@ public final class RestLoadClient extends SocketLoadClient {
             if (missingLength == 0) {
                 final long orderId = isAccepted && isNewOrder ? requests.restingOrderId(text(bodyOffset, length)) : 0;
                 bodyOffset = 0;
-                idle.push(this);
+                idle.add(this);
                 listener.onResponse(requestId, isAccepted, orderId);
             }
         }
@@ -84,10 +87,14 @@ public final class RestLoadClient extends SocketLoadClient {
 
     @Override
     public boolean send(final LoadRequest request, final long requestId) {
-        if (idle.isEmpty() && selector.keys().size() == connectionsMax) {
+        final boolean takesTurns = requests.isLimitedByAddress();
+        if (selector.keys().size() < connectionsMax && (idle.isEmpty() || takesTurns)) {
+            idle.push(new HttpConnection());
+        }
+        final HttpConnection connection = takesTurns ? idle.pollFirst() : idle.pollLast();
+        if (connection == null) {
             return false;
         }
-        final HttpConnection connection = idle.isEmpty() ? new HttpConnection() : idle.pop();
         connection.requestId = requestId;
         connection.isNewOrder = request.kind == LoadRequest.Kind.NEW_ORDER;
         write(connection.channel, requests.message(request, requestId));

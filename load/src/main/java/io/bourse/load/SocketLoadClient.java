@@ -11,6 +11,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -22,8 +23,6 @@ import java.util.function.Consumer;
  */
 abstract class SocketLoadClient implements LoadClient {
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
-    /** A gateway allows an address 100 connections, so further ones come from the next loopback address. */
-    private static final int HTTP_CONNECTIONS_PER_ADDRESS = 90;
     private static final long MILLISECOND_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     final Selector selector = Selector.open();
@@ -50,12 +49,13 @@ abstract class SocketLoadClient implements LoadClient {
         alarm.start();
     }
 
-    SocketChannel connect(final URI address, final Connection connection) {
+    /** @param hasOwnAddress whether it comes from a random loopback address, to which a gateway applies its limits separately */
+    SocketChannel connect(final URI address, final Connection connection, final boolean hasOwnAddress) {
         try {
             final SocketChannel channel = SocketChannel.open();
-            final int addressIndex = selector.keys().size() / HTTP_CONNECTIONS_PER_ADDRESS;
-            if (addressIndex > 0 && address.getScheme().equals("http")) {
-                channel.bind(new InetSocketAddress("127.0.0." + (1 + addressIndex), 0));
+            if (hasOwnAddress) {
+                final ThreadLocalRandom random = ThreadLocalRandom.current();
+                channel.bind(new InetSocketAddress("127.0." + random.nextInt(1, 255) + "." + random.nextInt(1, 255), 0));
             }
             channel.connect(new InetSocketAddress(address.getHost(), address.getPort()));
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false).register(selector,

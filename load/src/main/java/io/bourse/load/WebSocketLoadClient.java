@@ -37,7 +37,7 @@ public final class WebSocketLoadClient extends SocketLoadClient {
         private boolean isOpen;
 
         private SocketConnection(final URI url) {
-            channel = connect(url, this);
+            channel = connect(url, this, true);
             write(channel, RestLoadClient.head("GET", "/ws-api/v3") + "Upgrade: websocket\r\nConnection: Upgrade\r\n" +
                 "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n\r\n");
         }

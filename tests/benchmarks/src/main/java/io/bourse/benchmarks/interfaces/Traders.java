@@ -12,10 +12,12 @@ import io.bourse.load.OrderProtocol;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** Ten new users who send resting orders, cancels, and one order in ten that trades. They leave no order behind. */
+/** New users who send resting orders, cancels, and one order in ten that trades. They leave no order behind. */
 final class Traders implements AutoCloseable {
     static final int STEADY_RATE = 1_000;
     private static final int USERS = 10;
+    /** Even a demo takes only 500 orders in ten seconds from an account at /api/v3. */
+    private static final int BINANCE_USERS = 50;
     private static final int RESTING_PERCENT = 50;
     private static final int TAKING_PERCENT = 10;
 
@@ -26,10 +28,10 @@ final class Traders implements AutoCloseable {
 
     Traders(final LoadMarket market, final OrderProtocol protocol, final int pendingMax)
         throws IOException, InterruptedException {
-        users = market.newUsers(USERS);
+        users = market.newUsers(protocol == OrderProtocol.BINANCE || protocol == OrderProtocol.WEBSOCKET ? BINANCE_USERS : USERS);
         client = protocol.connect(market, users, pendingMax);
         load = new LoadGenerator(client,
-            new OrderMix(RESTING_PERCENT, TAKING_PERCENT, USERS, market.middleTicks(), market.unitLots(), 1));
+            new OrderMix(RESTING_PERCENT, TAKING_PERCENT, users.length, market.middleTicks(), market.unitLots(), 1));
     }
 
     /** Sends at the steady rate on another thread until it is closed. */
